@@ -105,8 +105,8 @@ final class PointIngest implements LogConsumer {
     var decisions = new RetentionDecisions(config.retention(), guard, catalog, heads, log);
     dispatch = new FrameDispatch(heads, log, intake, quotas, deletions, decisions);
     lastCheckpoint = clock.instant();
- memory = new StoreMemory(catalog);
- }
+    memory = new StoreMemory(catalog);
+  }
 
   @Override
   public StoreSnapshot snapshot(FileLinks links) {
@@ -250,7 +250,7 @@ final class PointIngest implements LogConsumer {
     synchronized (applyLock) {
       checkHealthy();
       RollBackException.throwIfChanged(catalog.inventory(), name());
- memory.measure(log.spans().sizeBytes());
+      memory.measure(log.spans().sizeBytes());
       log.advance(partition, appliedOffset);
       log.retries().checkpointed(partition, checkpointedOffset(partition));
       Instant now = clock.instant();
@@ -354,7 +354,7 @@ final class PointIngest implements LogConsumer {
         return false;
       }
       isClosed = true;
- memory.release();
+      memory.release();
       heads.close(log);
       deletions.outcomes().cancel();
       return true;

@@ -1,7 +1,5 @@
 package io.heliograph.metricstore;
 
-import io.heliograph.metricstore.span.SpanCapacity;
-import io.heliograph.metricstore.head.PointVolumes;
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.Workers;
@@ -16,8 +14,10 @@ import io.heliograph.metricstore.head.Backfill;
 import io.heliograph.metricstore.head.FrameApplier;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.Omissions;
+import io.heliograph.metricstore.head.PointVolumes;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.span.RequestDecoder;
+import io.heliograph.metricstore.span.SpanCapacity;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.GenerationView;
@@ -128,8 +128,8 @@ final class PointIntake {
     Backfill backfill =
         log.backfills().of(tenant.name(), position.partition(), generation.isEmpty());
     PointVolumes volumes =
- log.backfills().volumesOf(tenant.name(), position.partition(), generation.isEmpty());
- if (generation.isEmpty()) {
+        log.backfills().volumesOf(tenant.name(), position.partition(), generation.isEmpty());
+    if (generation.isEmpty()) {
       tenant.begin(generation, FrameRange.from(position.partition(), position.offset(), time));
     }
     long before = generation.bufferBytes();

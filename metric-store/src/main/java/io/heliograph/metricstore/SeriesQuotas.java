@@ -1,6 +1,5 @@
 package io.heliograph.metricstore;
 
-import io.heliograph.metricstore.span.SpanCapacity;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import io.heliograph.base.limit.Limit;
@@ -10,6 +9,7 @@ import io.heliograph.ingestlog.SeriesRoom;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.SeriesBudget;
+import io.heliograph.metricstore.span.SpanCapacity;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.Tenant;

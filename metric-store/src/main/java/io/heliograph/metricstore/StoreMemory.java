@@ -8,8 +8,8 @@ import io.heliograph.metricstore.state.Tenant;
 
 /**
  * Charges the store's state to the process's budget, so that queries and exports get only the rest.
- * The state has bounds of its own, which do not depend on the budget, because replicas must keep the
- * same points. Guarded by the apply lock.
+ * The state has bounds of its own, which do not depend on the budget, because replicas must keep
+ * the same points. Guarded by the apply lock.
  */
 final class StoreMemory {
   private final MemoryBudget budget = ProcessBudget.MEMORY.chargingPart();

@@ -1,6 +1,5 @@
 package io.heliograph.metricstore;
 
-import io.heliograph.metricstore.span.SpanCapacity;
 import static io.heliograph.metricstore.RandomMetrics.text;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.metricstore.span.RequestDecoder;
+import io.heliograph.metricstore.span.SpanCapacity;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.WireWriter;

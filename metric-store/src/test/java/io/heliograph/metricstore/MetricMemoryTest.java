@@ -7,6 +7,9 @@ import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogram;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
@@ -17,9 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import io.heliograph.storage.filter.Field;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Value;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +65,8 @@ class MetricMemoryTest {
           ExponentialHistogram.newBuilder()
               .setAggregationTemporalityValue(2)
               .addDataPoints(point.setTimeUnixNano(now + i));
-      Metric metric = Metric.newBuilder().setName("wide").setExponentialHistogram(histogram).build();
+      Metric metric =
+          Metric.newBuilder().setName("wide").setExponentialHistogram(histogram).build();
       harness.append(harness.frame(TENANT, Points.data("shop", metric)));
       replica.append(harness.log.getLast());
       if (i % 60 == 59) {
@@ -99,7 +100,10 @@ class MetricMemoryTest {
     assertThat(harness.store().statistics(TENANT).blockPoints()).isEqualTo(300);
   }
 
-  /** The step has over a megabyte of points. With this heap, the tenant gets an eighth of the limits. */
+  /**
+   * The step has over a megabyte of points. With this heap, the tenant gets an eighth of the
+   * limits.
+   */
   @Test
   void longSpanNames_useMoreOfTheLimit_andAllSpansCount() {
     announce(25_000);
@@ -148,7 +152,9 @@ class MetricMemoryTest {
                 TenantScope.all(TENANT),
                 new SeriesQuery(calls, 0, Long.MAX_VALUE, 1_000, false),
                 StoreHarness.budget(),
-                (_, points) -> counts.add(IntStream.range(0, points.size()).mapToLong(points::valueBits).sum()));
+                (_, points) ->
+                    counts.add(
+                        IntStream.range(0, points.size()).mapToLong(points::valueBits).sum()));
     return counts;
   }
 
@@ -159,7 +165,8 @@ class MetricMemoryTest {
   }
 
   private void sendGauge(int count, IntFunction<NumberDataPoint> points) {
-    NumberDataPoint[] all = IntStream.range(0, count).mapToObj(points).toArray(NumberDataPoint[]::new);
+    NumberDataPoint[] all =
+        IntStream.range(0, count).mapToObj(points).toArray(NumberDataPoint[]::new);
     harness.append(harness.frame(TENANT, Points.gauge("shop", "gauge", all)));
   }
 

@@ -1,6 +1,5 @@
 package io.heliograph.receiver;
 
-import io.heliograph.receiver.routing.SeriesAdmission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -18,6 +17,7 @@ import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.profilestore.input.ProfileInputs;
 import io.heliograph.profilestore.request.RequestEncoder;
 import io.heliograph.receiver.ingest.RandomRequests;
+import io.heliograph.receiver.routing.SeriesAdmission;
 import io.heliograph.receiver.routing.ShardRouter;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
@@ -74,7 +74,9 @@ class ShardRouterTest {
         logs.getFirst(),
         () -> map,
         shard -> logs.get(shard.number()),
-        () -> isMapStale, afterDelay, new SeriesAdmission(stores, () -> 1));
+        () -> isMapStale,
+        afterDelay,
+        new SeriesAdmission(stores, () -> 1));
   }
 
   @ParameterizedTest

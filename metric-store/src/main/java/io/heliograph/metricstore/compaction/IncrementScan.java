@@ -16,7 +16,7 @@ final class IncrementScan {
 
   /** The rows of one metric and resource are read in any order. Each takes 32 bytes. */
   private static final long ROW_CACHE_BYTES =
- Math.min(16 << 20, ProcessBudget.OF_THIS_PROCESS.heapBytes() / 160);
+      Math.min(16 << 20, ProcessBudget.OF_THIS_PROCESS.heapBytes() / 160);
 
   private final Generation generation;
   private final PointScan scan;

@@ -120,16 +120,16 @@ public final class SealedMerge {
   }
 
   private void mergeNext(PriorityQueue<MergeInput> inputs, long seriesBytesMax) {
- long bytes = 0;
+    long bytes = 0;
     int[] key = inputs.element().key();
     List<SeriesPoints> found = new ArrayList<>();
     while (!inputs.isEmpty() && Arrays.equals(inputs.element().key(), key)) {
       MergeInput input = inputs.remove();
       found.add(input.read());
- bytes += found.getLast().sizeBytes();
- if (bytes > seriesBytesMax) {
- throw new SeriesTooLargeException();
- }
+      bytes += found.getLast().sizeBytes();
+      if (bytes > seriesBytesMax) {
+        throw new SeriesTooLargeException();
+      }
       if (!input.isAtEnd()) {
         inputs.add(input);
       }

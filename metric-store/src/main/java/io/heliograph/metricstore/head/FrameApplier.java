@@ -54,8 +54,12 @@ public final class FrameApplier {
       MetadataPolicy metadata,
       boolean isRepeated) {}
 
-  /** The tenant's state that records a frame's old points, their volume, and those that exceed a limit. */
-  public record Records(LimitedPoints limited, Omissions omissions, Backfill backfill, PointVolumes volumes) {}
+  /**
+   * The tenant's state that records a frame's old points, their volume, and those that exceed a
+   * limit.
+   */
+  public record Records(
+      LimitedPoints limited, Omissions omissions, Backfill backfill, PointVolumes volumes) {}
 
   /**
    * The outcome of a frame.
@@ -139,7 +143,8 @@ public final class FrameApplier {
     private PointBuffer buffer = generation.buffer();
     private Bounds bounds =
         new Bounds(TimeRange.ALL, 0, SeriesLimits.none(), MetadataPolicy.SEPARATE, false);
-    private Records records = new Records(new LimitedPoints(), new Omissions(), new Backfill(), new PointVolumes());
+    private Records records =
+        new Records(new LimitedPoints(), new Omissions(), new Backfill(), new PointVolumes());
     private String tenant = "";
     private long receivedUnixNanos;
     private long accepted;
@@ -303,8 +308,8 @@ public final class FrameApplier {
             point.flags(),
             PointReader.presence(point) | share,
             PointReader.valueBits(point));
- records.volumes().add(series, NUMBER_BYTES, 0);
- dropIfUnchanged();
+        records.volumes().add(series, NUMBER_BYTES, 0);
+        dropIfUnchanged();
       }
     }
 
@@ -354,7 +359,9 @@ public final class FrameApplier {
           share,
           point.exemplarCount() > 0);
       long buckets = point instanceof ExponentialHistogramPointView ? varintsMax() : 0;
-      records.volumes().add(series, POINT_BYTES + encoded.size() + Long.BYTES * buckets, point.exemplarCount());
+      records
+          .volumes()
+          .add(series, POINT_BYTES + encoded.size() + Long.BYTES * buckets, point.exemplarCount());
       dropIfUnchanged();
     }
 

@@ -107,7 +107,8 @@ public final class PartDictionary {
   /** Registers the bytes as an alias of a part, unless the alias table is full. */
   void addAlias(int hash, byte[] array, int offset, int length, int ordinal) {
     if (aliases.size() < BASE_ALIASES_MAX + ALIASES_PER_PART_MAX * size
-        && aliases.sizeBytes() + length < BASE_ALIAS_BYTES_MAX + partBytes + (long) ENTRY_BYTES * size) {
+        && aliases.sizeBytes() + length
+            < BASE_ALIAS_BYTES_MAX + partBytes + (long) ENTRY_BYTES * size) {
       aliases.add(hash, array, offset, length, ordinal);
     }
   }

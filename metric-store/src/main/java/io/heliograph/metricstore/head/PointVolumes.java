@@ -35,14 +35,16 @@ public final class PointVolumes {
     bytes += decodedBytes;
     while (bytes >= nextSampleBytes) {
       // Exporters repeat their order, so equal distances could always hit the same series.
-      int jitter = Math.floorMod(Long.hashCode(nextSampleBytes * 0x9E3779B97F4A7C15L), SAMPLE_BYTES);
+      int jitter =
+          Math.floorMod(Long.hashCode(nextSampleBytes * 0x9E3779B97F4A7C15L), SAMPLE_BYTES);
       nextSampleBytes += SAMPLE_BYTES / 2 + jitter;
       sample(series);
     }
   }
 
   private void sample(int series) {
-    hasLargeSeries |= samplesOfSeries.merge(series, 1, Integer::sum) >= SERIES_BYTES_MAX / SAMPLE_BYTES;
+    hasLargeSeries |=
+        samplesOfSeries.merge(series, 1, Integer::sum) >= SERIES_BYTES_MAX / SAMPLE_BYTES;
     if (samplesOfSeries.size() > COUNTED_SERIES_MAX) {
       samplesOfSeries.replaceAll((_, samples) -> samples - 1);
       samplesOfSeries.values().removeIf(samples -> samples == 0);

@@ -1,13 +1,12 @@
 package io.heliograph.metricstore.index;
 
-import java.util.stream.IntStream;
 import com.google.common.primitives.Ints;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * A mutable in-memory term dictionary. Parts are added in ordinal order. Guarded by its owner's
@@ -27,7 +26,6 @@ public final class GrowingTerms implements TermLookup {
   /** The prefix of each key. A flood of keys must not cost objects. */
   private final ByteKeys prefixes = new ByteKeys();
 
-  
   /** By key: its first term, its last term, and the number of its terms. */
   private int[] firstTerms = {};
 
@@ -39,8 +37,6 @@ public final class GrowingTerms implements TermLookup {
 
   private long postings;
   private long nominalBytes;
-
-  
 
   /** An estimate of the memory that depends on the added terms alone, not on array capacities. */
   public long nominalBytes() {
@@ -80,9 +76,9 @@ public final class GrowingTerms implements TermLookup {
     int known = terms.value(number);
     if (known < 0) {
       PartList list = lists.get(~known);
- postings -= list.capacity();
- list.add(part);
- postings += list.capacity();
+      postings -= list.capacity();
+      list.add(part);
+      postings += list.capacity();
     } else if (known != part) {
       PartList list = PartList.of(known);
       list.add(part);
@@ -174,7 +170,9 @@ public final class GrowingTerms implements TermLookup {
   }
 
   private boolean anyTerm(int key, byte[] prefix, TermPredicate test) {
- for (int i = 0, number = firstTerms[key]; i < termCounts[key]; i++, number = nextTerms[number]) {
+    for (int i = 0, number = firstTerms[key];
+        i < termCounts[key];
+        i++, number = nextTerms[number]) {
       byte[] array = terms.array(number);
       int offset = terms.offset(number);
       int length = terms.length(number);

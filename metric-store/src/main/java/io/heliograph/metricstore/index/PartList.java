@@ -40,9 +40,9 @@ final class PartList implements TermLookup.Parts {
   }
 
   /** The ints that it has room for. */
- int capacity() {
- return entries.length;
- }
+  int capacity() {
+    return entries.length;
+  }
 
   private int first(int entry) {
     return entries[entry] < 0 ? entries[entry - 1] + 1 : entries[entry];

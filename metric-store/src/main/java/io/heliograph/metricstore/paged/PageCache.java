@@ -53,7 +53,7 @@ public final class PageCache {
    */
   public PageCache(long limitBytes) {
     this.limitBytes = limitBytes;
- allowedBytes = limitBytes;
+    allowedBytes = limitBytes;
   }
 
   public long limitBytes() {
@@ -85,7 +85,7 @@ public final class PageCache {
       sizeBytes += entry.sizeBytes;
       loads++;
       evict(0);
- queue.addLast(entry);
+      queue.addLast(entry);
     }
   }
 
@@ -93,7 +93,7 @@ public final class PageCache {
   public void fitTo(long freeBytes) {
     synchronized (lock) {
       allowedBytes = Math.clamp((sizeBytes + freeBytes) / 4, limitBytes / 8, limitBytes);
- evict(1);
+      evict(1);
     }
   }
 

@@ -268,11 +268,11 @@ public final class SeriesPoints {
     for (long[][] list : lists) {
       for (int i = 0; i < size; i++) {
         bytes += 24 + 8L * list[i].length;
- }
- }
- for (int i = 0; exemplars != null && i < size; i++) {
- bytes += exemplars[i].length;
- }
+      }
+    }
+    for (int i = 0; exemplars != null && i < size; i++) {
+      bytes += exemplars[i].length;
+    }
     return bytes;
   }
 

@@ -1,7 +1,6 @@
 package io.heliograph.metricstore.span;
 
 import com.google.errorprone.annotations.concurrent.LazyInit;
-import org.jspecify.annotations.Nullable;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.tenant.Callees;
@@ -9,6 +8,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.CalleeName;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names that many {@link CallEnd}s share: the span's origin and the peer that it names.
@@ -36,18 +36,28 @@ final class CallRoute {
     this.peer = peer;
   }
 
-  Bytes environment() { return environment; }
+  Bytes environment() {
+    return environment;
+  }
 
-  Bytes service() { return service; }
+  Bytes service() {
+    return service;
+  }
 
-  Connection connection() { return connection; }
+  Connection connection() {
+    return connection;
+  }
 
-  Bytes peer() { return peer; }
+  Bytes peer() {
+    return peer;
+  }
 
   Callees.Route names() {
     Callees.Route known = names;
     if (known == null) {
-      known = new Callees.Route(environment.utf8(), StepKey.serviceId(service), CalleeName.parse(peer.utf8()));
+      known =
+          new Callees.Route(
+              environment.utf8(), StepKey.serviceId(service), CalleeName.parse(peer.utf8()));
       names = known;
     }
     return known;

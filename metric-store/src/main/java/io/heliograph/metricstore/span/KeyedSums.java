@@ -119,12 +119,12 @@ final class KeyedSums<T> {
   }
 
   int size() {
- return sums.size();
- }
+    return sums.size();
+  }
 
   long sizeBytes(int bytesPerSum) {
- return keys.sizeBytes() + (long) bytesPerSum * sums.size();
- }
+    return keys.sizeBytes() + (long) bytesPerSum * sums.size();
+  }
 
   T at(int number) {
     return requireNonNull(sums.get(number));

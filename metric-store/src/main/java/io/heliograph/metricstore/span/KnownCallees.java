@@ -44,7 +44,8 @@ final class KnownCallees {
   }
 
   void addService(Bytes service) {
-    if (idlePeriods.replace(service, 0) == null && idlePeriods.size() < ENTRIES_MAX / SpanCapacity.weight(service.length())) {
+    if (idlePeriods.replace(service, 0) == null
+        && idlePeriods.size() < ENTRIES_MAX / SpanCapacity.weight(service.length())) {
       idlePeriods.put(service, 0);
       servicesChanged();
     }

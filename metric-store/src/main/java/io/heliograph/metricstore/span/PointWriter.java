@@ -1,7 +1,6 @@
 package io.heliograph.metricstore.span;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.function.Consumer;
 import io.heliograph.base.location.Location;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
@@ -9,6 +8,7 @@ import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.metric.SpanMetricsScope;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import io.heliograph.wire.trace.SpanEntry;
+import java.util.function.Consumer;
 
 /**
  * Writes the metrics and attributes of a closed step. Attributes are written in the order of their
@@ -63,7 +63,11 @@ final class PointWriter {
   }
 
   void sum(String name, String description, boolean isMonotonic, Runnable points) {
-    metric(points, () -> begin(name, description, "", OtlpTag.Metric.SUM).boolUnlessDefault(OtlpTag.MetricData.IS_MONOTONIC, isMonotonic));
+    metric(
+        points,
+        () ->
+            begin(name, description, "", OtlpTag.Metric.SUM)
+                .boolUnlessDefault(OtlpTag.MetricData.IS_MONOTONIC, isMonotonic));
   }
 
   void histogram(String name, String description, String unit, Runnable points) {

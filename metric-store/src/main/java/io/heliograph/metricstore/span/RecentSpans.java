@@ -60,7 +60,8 @@ final class RecentSpans {
   void add(CallRoute origin, long[] keys, int from, int to) {
     int room = (callers.contains(origin) ? CALLER_KEYS_MAX : KEYS_MAX) - currentSize;
     int count = Math.min(room, to - from);
-    if (count > 0 && (current.size() < ORIGINS_MAX / origin.weight() || current.containsKey(origin))) {
+    if (count > 0
+        && (current.size() < ORIGINS_MAX / origin.weight() || current.containsKey(origin))) {
       current.computeIfAbsent(origin, _ -> new Keys()).add(keys, from, from + count);
       currentSize += count;
     }

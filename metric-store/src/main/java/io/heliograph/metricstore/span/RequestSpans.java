@@ -1,10 +1,8 @@
 package io.heliograph.metricstore.span;
 
-import static java.util.stream.Collectors.toList;
-import static java.util.stream.Collectors.groupingBy;
-import java.util.stream.Gatherers;
-import java.util.TreeMap;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import io.heliograph.base.process.Workers;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /** The spans of a request, in its order. Confined to one thread at a time. */
 final class RequestSpans implements DecodedRequest {
@@ -32,12 +32,17 @@ final class RequestSpans implements DecodedRequest {
 
   /** Divides a request with very many steps by time, so that the earlier ones can close first. */
   List<RequestSpans> inParts() {
-    if (spans.size() <= STEPS_MAX || ends.getMax() - ends.getMin() < STEPS_MAX * SpanSteps.STEP_NANOS) {
+    if (spans.size() <= STEPS_MAX
+        || ends.getMax() - ends.getMin() < STEPS_MAX * SpanSteps.STEP_NANOS) {
       return List.of(this);
     }
     Map<Long, List<CountedSpan>> byStep =
         spans.stream()
-            .collect(groupingBy(span -> span.countedUnixNanos() / SpanSteps.STEP_NANOS, TreeMap::new, toList()));
+            .collect(
+                groupingBy(
+                    span -> span.countedUnixNanos() / SpanSteps.STEP_NANOS,
+                    TreeMap::new,
+                    toList()));
     return byStep.size() <= STEPS_MAX
         ? List.of(this)
         : byStep.values().stream()

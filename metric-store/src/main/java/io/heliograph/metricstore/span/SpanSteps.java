@@ -202,7 +202,11 @@ public final class SpanSteps {
    * advanced for the frame.
    */
   public void take(
-      IngestFrame frame, LogPosition position, RequestDecoder decoder, SpanCapacity capacity, Sink sink) {
+      IngestFrame frame,
+      LogPosition position,
+      RequestDecoder decoder,
+      SpanCapacity capacity,
+      Sink sink) {
     if (isHistory) {
       return;
     }

@@ -1,9 +1,8 @@
 package io.heliograph.metricstore.span;
 
-import java.util.function.Consumer;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
-import io.heliograph.wire.metric.SpanMetricsScope;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 

@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.wire.WireWriter;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.WireWriter;
 
 /**
  * Computes one step of span metrics from spans that are already stored, with the same series as

@@ -103,7 +103,8 @@ final class WaitingCalls {
   /**
    * Enforces the limits, and passes the unpaired ends that expire early to the consumer.
    *
-   * @param weight the largest of the ends that were just added. Fewer ends may wait behind long names
+   * @param weight the largest of the ends that were just added. Fewer ends may wait behind long
+   *     names
    */
   void trim(int weight, Consumer<CallEnd> onUnpaired) {
     lastWeight = weight;

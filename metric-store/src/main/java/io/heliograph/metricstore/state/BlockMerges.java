@@ -1,6 +1,5 @@
 package io.heliograph.metricstore.state;
 
-import io.heliograph.metricstore.head.PointVolumes;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.math.IntMath;
@@ -12,6 +11,7 @@ import io.heliograph.metricstore.compaction.SealedMerge;
 import io.heliograph.metricstore.compaction.SourceWithoutDeleted;
 import io.heliograph.metricstore.compaction.StoredIncrement;
 import io.heliograph.metricstore.compaction.Windows;
+import io.heliograph.metricstore.head.PointVolumes;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import java.nio.file.Path;
@@ -83,10 +83,16 @@ final class BlockMerges {
     long sequence = ended.increments().getLast().entry().sequence();
     GenerationSource all = new GenerationSource(ended.generation(), increments);
     List<OpenBlock> blocks = new ArrayList<>();
- try (var _ = MergeMemory.ofMerge(ended.increments())) {
- for (int slice = 0; slice < slices; slice++) {
+    try (var _ = MergeMemory.ofMerge(ended.increments())) {
+      for (int slice = 0; slice < slices; slice++) {
         int rank = slices == 1 ? 0 : slices + slice;
-        merge(tenant, List.of(all.slice(slice, slices)), windows, sequence, ended.frames(), Long.MAX_VALUE)
+        merge(
+                tenant,
+                List.of(all.slice(slice, slices)),
+                windows,
+                sequence,
+                ended.frames(),
+                Long.MAX_VALUE)
             .forEach(block -> blocks.add(block.of(0, rank)));
       }
       return blocks;
@@ -116,7 +122,8 @@ final class BlockMerges {
    */
   void mergeSealed(Tenant tenant, List<OpenBlock> old, long window) {
     boolean isRewrite = old.size() == 1;
-    if (isRewrite || MergeMemory.exemplars(old) <= catalog.log().series().announced().exemplarsOfBlock()) {
+    if (isRewrite
+        || MergeMemory.exemplars(old) <= catalog.log().series().announced().exemplarsOfBlock()) {
       try (var _ = MergeMemory.ofMerge(old)) {
         mergeSealed(tenant, old, window, isRewrite ? Long.MAX_VALUE : DAY_SERIES_BYTES_MAX);
         return;
@@ -144,7 +151,8 @@ final class BlockMerges {
                     || new BlockSeries(block, Optional.empty())
                         .losesExemplarsTo(before.deletionsOf(block, window)));
     long generation = losesExemplars ? BlockEntry.WITHOUT_SOME_EXEMPLARS : 0;
-    List<OpenBlock> merged = merge(tenant, sources, Windows.days(), sequence, frames, seriesBytesMax);
+    List<OpenBlock> merged =
+        merge(tenant, sources, Windows.days(), sequence, frames, seriesBytesMax);
     List<OpenBlock> blocks =
         clean(merged.stream().map(block -> block.of(generation, rank)).toList(), before, window);
     commitOrRelease(blocks, () -> catalog.commit(tenant, now -> now.withReplaced(old, blocks)));
@@ -152,7 +160,12 @@ final class BlockMerges {
   }
 
   private List<OpenBlock> merge(
-      Tenant tenant, List<MergeSource> sources, Windows windows, long sequence, FrameRange frames, long seriesBytesMax) {
+      Tenant tenant,
+      List<MergeSource> sources,
+      Windows windows,
+      long sequence,
+      FrameRange frames,
+      long seriesBytesMax) {
     Map<Path, Long> files = new TreeMap<>();
     List<BlockReader> readers =
         new SealedMerge(
@@ -181,8 +194,8 @@ final class BlockMerges {
     long file = catalog.newFile();
     Path path = BlockCatalog.path(tenant, file);
     try (var _ = MergeMemory.ofMerge(old)) {
- IncrementMerge.run(view.generation(), stored(old, before, window), path);
- }
+      IncrementMerge.run(view.generation(), stored(old, before, window), path);
+    }
     BlockReader reader = BlockReader.open(path, catalog.cache());
     count.incrementAndGet();
     int rank = old.getFirst().entry().rank() + (old.size() > 1 ? 1 : 0);

@@ -87,7 +87,7 @@ public final class Checkpointer {
     long file = catalog.newFile();
     Path path = BlockCatalog.path(tenant, file);
     try (var _ = MergeMemory.ofCheckpoint(known.seriesCount(), frozen.count());
- BlockWriter writer = BlockWriter.create(path, BlockKind.INCREMENT, frozen.sequence())) {
+        BlockWriter writer = BlockWriter.create(path, BlockKind.INCREMENT, frozen.sequence())) {
       generation.forEachSeries(
           frozen, reader, (points, series) -> writer.add(series, known.ordinals(series), points));
       writer.define(frozen.definitions());

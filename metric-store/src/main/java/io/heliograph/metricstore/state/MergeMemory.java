@@ -21,7 +21,8 @@ record MergeMemory(long bytes) implements AutoCloseable {
   }
 
   static MergeMemory ofMerge(List<OpenBlock> sources) {
-    long series = sources.stream().mapToLong(block -> block.reader().summary().seriesCount()).max().orElse(0);
+    long series =
+        sources.stream().mapToLong(block -> block.reader().summary().seriesCount()).max().orElse(0);
     return charge(
         BLOCK_BYTES
             + sources.size() * Math.min(BLOCK_BYTES, SERIES_BYTES * series)

@@ -1,15 +1,18 @@
 package io.heliograph.metricstore.write;
 
-import io.heliograph.metricstore.head.PointVolumes;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.head.Backfill;
+import io.heliograph.metricstore.head.PointVolumes;
 import io.heliograph.storage.page.Bytes;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The {@link Backfill} and the {@link PointVolumes} of each open generation. Guarded by the apply lock. */
+/**
+ * The {@link Backfill} and the {@link PointVolumes} of each open generation. Guarded by the apply
+ * lock.
+ */
 public final class Backfills {
 
   private record Key(int partition, String tenant) {
@@ -41,14 +44,15 @@ public final class Backfills {
   /** As {@link #of}. */
   public PointVolumes volumesOf(String tenant, int partition, boolean isNew) {
     return volumes.compute(
-        new Key(partition, tenant), (_, known) -> known == null || isNew ? new PointVolumes() : known);
+        new Key(partition, tenant),
+        (_, known) -> known == null || isNew ? new PointVolumes() : known);
   }
 
   /** Forgets the generations of a log partition, which have ended. */
   void end(int partition) {
     open.keySet().removeIf(key -> key.partition == partition);
- volumes.keySet().removeIf(key -> key.partition == partition);
- }
+    volumes.keySet().removeIf(key -> key.partition == partition);
+  }
 
   /** Empty if no generation is open. */
   Bytes encode() {
@@ -56,16 +60,16 @@ public final class Backfills {
     open.forEach((key, backfill) -> {
       if (!backfill.isEmpty()) {
         key.encode(out);
- backfill.encode(out);
- }
- });
- if (!volumes.isEmpty()) {
-   VOLUMES_FOLLOW.encode(out);
- }
- volumes.forEach((key, volume) -> {
-   key.encode(out);
-   volume.encode(out);
- });
+        backfill.encode(out);
+      }
+    });
+    if (!volumes.isEmpty()) {
+      VOLUMES_FOLLOW.encode(out);
+    }
+    volumes.forEach((key, volume) -> {
+      key.encode(out);
+      volume.encode(out);
+    });
     return Bytes.copyOf(out.toByteArray());
   }
 

@@ -66,7 +66,7 @@ public final class ShardRouter extends ForwardingLog {
       Function<Shard, ShardWriter> writers,
       BooleanSupplier isMapStale,
       Executor afterDelay,
- SeriesAdmission admission) {
+      SeriesAdmission admission) {
     super(shardZero);
     this.shardZero = shardZero;
     this.maps = maps;
@@ -227,7 +227,10 @@ public final class ShardRouter extends ForwardingLog {
       RoutedFrame part = parts.get(i);
       ShardWriter target = targets.get(i);
       admission.append(
-          part.shard(), part.frame(), part.isPartial() ? joining(part.shard(), target) : target, each);
+          part.shard(),
+          part.frame(),
+          part.isPartial() ? joining(part.shard(), target) : target,
+          each);
     }
   }
 

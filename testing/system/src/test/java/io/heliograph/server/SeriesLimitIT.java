@@ -94,7 +94,8 @@ class SeriesLimitIT {
     return open.add(
         cluster.start(
             name,
-            Map.of(key, value, "metrics.max-series", "" + LIMIT, "ingest-log.kafka.replicas", "1")));
+            Map.of(
+                key, value, "metrics.max-series", "" + LIMIT, "ingest-log.kafka.replicas", "1")));
   }
 
   private void requireStored(HeliographServer server, String tenant, int points) {
@@ -130,7 +131,8 @@ class SeriesLimitIT {
     PrometheusSeries.Sample sample = new PrometheusSeries.Sample(now, 0, 0);
     List<PrometheusSeries> series =
         IntStream.range(batch * BATCH, (batch + 1) * BATCH)
-            .mapToObj(i -> PrometheusSeries.of(Map.of("__name__", "wide", "instance", "" + i), sample))
+            .mapToObj(
+                i -> PrometheusSeries.of(Map.of("__name__", "wide", "instance", "" + i), sample))
             .toList();
     return sender.sendAsync(
         HttpRequest.newBuilder(
@@ -138,7 +140,9 @@ class SeriesLimitIT {
             .version(HttpClient.Version.HTTP_1_1)
             .header("Content-Type", "application/x-protobuf")
             .header("X-Scope-OrgID", tenant)
-            .POST(HttpRequest.BodyPublishers.ofByteArray(RemoteWrite.snappy(RemoteWrite.version1(series))))
+            .POST(
+                HttpRequest.BodyPublishers.ofByteArray(
+                    RemoteWrite.snappy(RemoteWrite.version1(series))))
             .build(),
         HttpResponse.BodyHandlers.ofString());
   }

@@ -60,7 +60,8 @@ public final class IngestPolicySettings {
         redaction(settings, storage.root(), meter),
         (tenant, receivedUnixNanos) -> {
           // The store judges by the time in the log, which differs while the clock is wrong.
-          TimeRange accepted = storage.metrics().acceptedTimes(tenant, storage.receivedTime(receivedUnixNanos));
+          TimeRange accepted =
+              storage.metrics().acceptedTimes(tenant, storage.receivedTime(receivedUnixNanos));
           return new PointTimes(accepted.startUnixNanos(), accepted.endUnixNanos());
         },
         admitted);

@@ -1,7 +1,7 @@
 package io.heliograph.server.shard;
 
-import io.heliograph.cluster.Member;
 import io.heliograph.base.shard.ShardMap;
+import io.heliograph.cluster.Member;
 import io.heliograph.ingestlog.SeriesRoom;
 import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.metricstore.MetricStore;

@@ -1,8 +1,5 @@
 package io.heliograph.server.shard;
 
-import io.heliograph.cluster.Member;
-import io.heliograph.receiver.routing.SeriesAdmission;
-import io.heliograph.server.config.Settings;
 import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.blocker.Blocker;
@@ -12,6 +9,7 @@ import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cluster.Member;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
@@ -21,7 +19,9 @@ import io.heliograph.ingestlog.ShardWriter;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkalog.ShardTopics;
 import io.heliograph.kafkalog.TopicOrigin;
+import io.heliograph.receiver.routing.SeriesAdmission;
 import io.heliograph.receiver.routing.ShardRouter;
+import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.Storage;
@@ -124,7 +124,7 @@ public final class Sharding implements AutoCloseable {
             this::writer,
             this::isMapStale,
             this::afterJoinDelay,
- new SeriesAdmission(metricStores, () -> receivingServers));
+            new SeriesAdmission(metricStores, () -> receivingServers));
     this.router =
         new ProfileAdmission(
             shards,
@@ -379,7 +379,9 @@ public final class Sharding implements AutoCloseable {
   private void step(long steps) {
     mapLag = measureMapLag();
     receivingServers =
-        1 + (int) dependencies.log().membership().others().stream().filter(Member::isRunning).count();
+        1
+            + (int)
+                dependencies.log().membership().others().stream().filter(Member::isRunning).count();
     metricStores.refresh();
     ShardMap current = map();
     if (!current.isSingle() || topics != null) {
@@ -400,7 +402,7 @@ public final class Sharding implements AutoCloseable {
     closing.countDown();
     Uninterruptibles.joinUninterruptibly(thread);
     joinTimers.close();
- metricStores.close();
+    metricStores.close();
     Optional.ofNullable(topics).ifPresent(ShardTopics::close);
   }
 }

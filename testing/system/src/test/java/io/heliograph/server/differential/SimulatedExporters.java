@@ -1,23 +1,23 @@
 package io.heliograph.server.differential;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
-import io.heliograph.ingestlog.SeriesVerdict;
-import io.heliograph.ingestlog.SeriesRoom;
-import io.heliograph.receiver.routing.SeriesAdmission;
 import com.google.protobuf.Message;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.SeriesRoom;
+import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.query.QueryFixture;
+import io.heliograph.receiver.routing.SeriesAdmission;
 import io.heliograph.receiver.routing.ShardRouter;
 import io.heliograph.server.differential.SimulatedLogs.Export;
 import io.heliograph.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -62,7 +62,7 @@ final class SimulatedExporters {
               shard -> logs.writer(shard.number()),
               () -> age.compareTo(MAP_AGE_MAX) > 0,
               logs::later,
- new SeriesAdmission(new UnlimitedStores(), () -> 1)));
+              new SeriesAdmission(new UnlimitedStores(), () -> 1)));
     }
   }
 
