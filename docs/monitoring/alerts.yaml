@@ -21,7 +21,7 @@ groups:
           severity: warning
         annotations:
           summary: The disk of {{ $labels.instance }} is nearly full, or will be within 24 hours.
-          description: Grow the volume, or keep the sum of the max-size settings below its size.
+          description: Grow the volume or remove other files. The server drops its oldest data to make room for new data.
 
       - alert: HeliographStoreNearSizeLimit
         expr: heliograph_store_size_bytes / heliograph_store_max_size_bytes > 0.9
@@ -29,7 +29,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The {{ $labels.store }} store of {{ $labels.instance }} is above 90% of its max-size.
+          summary: The {{ $labels.store }} store of {{ $labels.instance }} is above 90% of its size limit.
           description: At the limit the oldest data is dropped before its retention period ends.
 
       # The first three excluded limits have alerts of their own. The others stay at their limit.

@@ -89,7 +89,6 @@ public record MetricStoreConfig(
     retention.tenantAges().forEach((tenant, age) -> requirePositive("retention of " + tenant, age));
     requirePositive("checkpoint interval", checkpointInterval);
     requirePositive("future tolerance", futureTolerance);
-    requirePositive("retention bytes", retention.sizeBytes());
     requirePositive("head bytes", headBytes);
     requireLimit("max series per tenant", maxSeriesPerTenant);
     requireLimit("max series per metric", maxSeriesPerMetric);

@@ -33,6 +33,7 @@ public enum Remedy {
   CHECK_FRONT_SERVERS(
       "check that the shard is added, and that the front servers run this version and report no problem"),
   RAISE_SIZE_LIMIT("raise it, or shorten the rules"),
+  MAKE_ROOM("grow the volume or raise the limit, or shorten the retention"),
   RESTORE_LIMIT(
       "to keep the data, correct the setting and restart before then; to delete it now, start once with retention-delay=1s"),
 

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.state;
 
+import java.util.stream.Stream;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.FrameRange;
@@ -79,8 +80,8 @@ public final class Compactor {
   public void run() {
     catalog.mergeLock().lock();
     try {
-      if (guard.areWritesRejected()) {
-        freeSpace();
+      if (guard.areWritesRejected() || expired.exceedsVolume()) {
+ freeSpace();
       }
       if (!guard.disk().isExhausted()) {
         quarantineCorruptBlocks();
@@ -91,11 +92,30 @@ public final class Compactor {
     }
   }
 
+  /** Whether the store or its open generations are too large for the volume. Thread-safe. */
+  public boolean exceedsVolume() {
+    return expired.exceedsVolume() || hasLargeGenerations();
+  }
+
   /**
-   * Whether the disk is full and a size limit is exceeded, counting open generations. Thread-safe.
+   * Whether the open generations must end so that their points can be dropped: they are too large
+   * for the volume, or the disk is full and they exceed a size limit. Thread-safe.
    */
   public boolean isShortOfSpace() {
-    return guard.disk().isFull() && expired.isOverBudgetWithIncrements();
+    return hasLargeGenerations() || (guard.disk().isFull() && expired.isOverBudgetWithIncrements());
+  }
+
+  private boolean hasLargeGenerations() {
+    return sizeBytes(
+            catalog.tenants().stream()
+                .flatMap(tenant -> tenant.view().generations().stream())
+                .filter(view -> !view.isEnded())
+                .flatMap(view -> view.increments().stream()))
+        > guard.volume().openBytes();
+  }
+
+  private static long sizeBytes(Stream<OpenBlock> blocks) {
+    return blocks.mapToLong(block -> block.entry().sizeBytes()).sum();
   }
 
   /** Runs retention before any merge, which needs space, and without waiting for a frame. */
@@ -104,6 +124,11 @@ public final class Compactor {
     long now = guard.retentionTime(logUnixNanos);
     catalog.tenants().forEach(tenant -> expired.dropOld(tenant, now));
     expired.dropOverBudget(catalog.settledWindow());
+    for (Tenant tenant : catalog.tenants()) {
+      sealable(tenant)
+          .filter(view -> sizeBytes(view.increments().stream()) > guard.disk().freeBytes())
+          .forEach(view -> expired.dropUnsealed(tenant, view));
+    }
     if (isShortOfSpace()) {
       long window = Windows.of(logUnixNanos);
       for (Tenant tenant : catalog.tenants()) {
@@ -188,14 +213,19 @@ public final class Compactor {
    */
   private boolean seal(Tenant tenant, long window, long newest) {
     Optional<GenerationView> ended =
-        tenant.view().generations().stream()
-            .filter(view -> view.isEnded() && view.frozen().isEmpty())
-            .filter(view -> isCommitted(view.frames()))
+        sealable(tenant)
             .filter(view -> view.window() < window || view.window() > newest)
             .findFirst();
     ended.ifPresent(
         view -> merges.seal(tenant, view, Windows.at(Windows.begin(window)), window - 1));
     return ended.isPresent();
+  }
+
+  /** The ended generations whose points are all in committed increments. */
+  private Stream<GenerationView> sealable(Tenant tenant) {
+    return tenant.view().generations().stream()
+        .filter(view -> view.isEnded() && view.frozen().isEmpty())
+        .filter(view -> isCommitted(view.frames()));
   }
 
   private boolean isCommitted(FrameRange frames) {
@@ -280,7 +310,10 @@ public final class Compactor {
   /** Merges or postpones one day at the start of a window. Returns false if no day is due. */
   private boolean mergeDay(Tenant tenant, long window) {
     for (DayBlocks day : DayBlocks.of(tenant.view().sealed())) {
-      if (day.isWorthMerging(window) && !catalog.postponed().containsKey(day.day())) {
+      // A merge needs the day's size again, and its result can be dropped only as a whole.
+      if (day.isWorthMerging(window)
+          && !catalog.postponed().containsKey(day.day())
+          && sizeBytes(day.blocks().stream()) / 2 <= guard.volume().openBytes()) {
         if (day.hasEvicted()) {
           catalog.postpone(day.day(), window);
         } else {

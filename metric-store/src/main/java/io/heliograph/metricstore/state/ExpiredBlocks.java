@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 final class ExpiredBlocks {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpiredBlocks.class);
+  private static final String SIGNAL = Signal.METRICS.label();
 
   private final BlockCatalog catalog;
   private final Retention retention;
@@ -55,8 +56,7 @@ final class ExpiredBlocks {
     for (Tenant tenant : catalog.tenants()) {
       tenant.view().blocks().forEach(block -> units.add(unit(tenant, block)));
     }
-    String signal = Signal.METRICS.label();
-    this.lowered = new LoweredLimits(guard, signal, signal, retention, units);
+    this.lowered = new LoweredLimits(guard, SIGNAL, SIGNAL, retention, units);
   }
 
   /**
@@ -78,8 +78,7 @@ final class ExpiredBlocks {
 
   private Lifetime lifetime() {
     RetentionState state = catalog.log().retention();
-    return new Lifetime(
-        Signal.METRICS.label(),
+    return new Lifetime(SIGNAL,
         lowered.enforced(),
         guard.rules(),
         tenant -> state.of(tenant).extension());
@@ -141,12 +140,11 @@ final class ExpiredBlocks {
   /**
    * Drops blocks until each tenant, and then the whole store, is within its size limit. The same
    * commit marks the start of a window as settled. The window's own blocks count only if the disk
-   * is full, because replicas seal them at different times.
+   * or the volume's limit is full, because replicas seal them at different times.
    */
   void dropOverBudget(long window) {
     Predicate<OpenBlock> counts =
-        guard.areWritesRejected()
-            ? _ -> true
+        guard.areWritesRejected() || exceedsVolume() ? _ -> true
             : block -> Windows.of(block.entry().frames().timeUnixNanos()) != window;
     Map<String, Long> due = new HashMap<>();
     List<StoredUnit<OpenBlock>> units = new ArrayList<>();
@@ -157,6 +155,11 @@ final class ExpiredBlocks {
       tenant.view().sealed().stream()
           .filter(counts.or(block -> block.entry().greatestTimeUnixNanos() <= cutoff))
           .forEach(block -> units.add(unit(tenant, block)));
+      if (exceedsVolume()) {
+        tenant.view().generations().stream()
+            .flatMap(view -> view.increments().stream())
+            .forEach(block -> units.add(openUnit(block)));
+      }
     }
     units.sort(
         Comparator.comparing(StoredUnit<OpenBlock>::tenant)
@@ -170,15 +173,55 @@ final class ExpiredBlocks {
         edits.put(tenant, view -> view.withReplaced(ofTenant, List.of()));
       }
     }
+    dropped.forEach(this::mark);
+    guard.drops().save();
     catalog.settle(window, edits);
-    for (OpenBlock block : dropped.keySet()) {
-      catalog.removed(block.entry());
-      catalog
-          .changes()
-          .droppedForSize(block.entry().tenant(), block.entry().greatestTimeUnixNanos());
-      block.discard();
-      logDrop(block.entry(), requireNonNull(dropped.get(block)));
+    dropped.forEach(this::discard);
+  }
+
+  private static StoredUnit<OpenBlock> openUnit(OpenBlock increment) {
+    BlockEntry entry = increment.entry();
+    return new StoredUnit<>(
+        increment, entry.tenant(), 0, Long.MAX_VALUE, entry.sizeBytes(), 0, StoredUnit.State.OPEN);
+  }
+
+  /**
+   * Drops an ended generation for whose sealing there is no space, if its tenant still exceeds its
+   * share of the volume.
+   */
+  void dropUnsealed(Tenant tenant, GenerationView ended) {
+    long sizeBytes =
+        tenant
+            .view()
+            .blocks()
+            .filter(block -> !block.isEvicted())
+            .mapToLong(block -> block.entry().sizeBytes())
+            .sum();
+    if (sizeBytes > guard.volume().tenantBytes(SIGNAL) && !sizeLimits.isWaiting(tenant.name())) {
+      ended.increments().forEach(block -> mark(block, DropReason.VOLUME));
+      guard.drops().save();
+      catalog.commit(tenant, view -> view.withSealed(ended.generation(), List.of()));
+      ended.increments().forEach(block -> discard(block, DropReason.VOLUME));
     }
+  }
+
+  private void discard(OpenBlock block, DropReason reason) {
+    catalog.removed(block.entry());
+    block.discard();
+    logDrop(block.entry(), reason);
+  }
+
+  /** A point with a time in the future must not mark the present. */
+  private void mark(OpenBlock block, DropReason reason) {
+    long horizon = guard.limit(block.entry().greatestTimeUnixNanos());
+    guard
+        .drops()
+        .add(SIGNAL, block.entry().tenant(), horizon, reason.setting(), guard.trustedUnixNanos());
+  }
+
+  /** Whether the store exceeds its share of the volume. Thread-safe. */
+  boolean exceedsVolume() {
+    return guard.volume().isExceededBy(SIGNAL);
   }
 
   /** Whether a size limit is exceeded if the increments of open generations count too. */
@@ -191,7 +234,7 @@ final class ExpiredBlocks {
       }
       totalBytes += bytes;
     }
-    return totalBytes > retention.sizeBytes();
+    return totalBytes > retention.sizeBytesOfAll();
   }
 
   /** Whether a limit waits before it drops blocks. Thread-safe. */
@@ -211,7 +254,8 @@ final class ExpiredBlocks {
         entry.greatestTimeUnixNanos(),
         entry.sizeBytes(),
         thinnedAgeNanos(tenant, start, day),
-        isThinning ? StoredUnit.State.THINNING : StoredUnit.State.SEALED);
+        isThinning ? StoredUnit.State.THINNING : StoredUnit.State.SEALED,
+ block.isEvicted());
   }
 
   /**

@@ -12,6 +12,7 @@ import io.heliograph.metricstore.state.Compactor;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.VolumeShares;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -62,6 +63,8 @@ public final class HeadWriter {
   private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
 
   private final AtomicLong checkpoints = new AtomicLong();
+  private VolumeShares fittedShares = VolumeShares.UNLIMITED;
+  private long fittedCheckpoints;
   private long limitBytes;
   private long headBytes;
   private long frozenBytes;
@@ -257,9 +260,20 @@ public final class HeadWriter {
     }
   }
 
+  /** Checks the volume after each new share or checkpoint: a burst can fill it in seconds. */
+  public void fitVolume(AppliedLog log, int partition) {
+    VolumeShares shares = guard.volume();
+    boolean isNew = !shares.equals(fittedShares) || checkpoints.get() != fittedCheckpoints;
+    fittedShares = shares;
+    fittedCheckpoints = checkpoints.get();
+    if (isNew && compactor.exceedsVolume()) {
+      enforceRetention(log, partition);
+    }
+  }
+
   /**
-   * Runs retention while no frame can start it. If the store exceeds a size limit on a full disk,
-   * the open generations end early, so that their blocks can be dropped too.
+   * Runs retention without waiting for a checkpoint. If the store is short of space, the open
+   * generations end early, so that their blocks can be dropped too.
    */
   public void enforceRetention(AppliedLog log, int partition) {
     boolean hasOpen =

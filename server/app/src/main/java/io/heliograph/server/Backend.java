@@ -1,5 +1,8 @@
 package io.heliograph.server;
 
+import io.heliograph.server.storage.VolumeWatch;
+import io.heliograph.server.storage.VolumeSettings;
+import io.heliograph.storage.lifetime.VolumeLimit;
 import com.google.common.base.Suppliers;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.base.file.DiskSpace;
@@ -144,7 +147,14 @@ record Backend(
         clock.withWallTime(() -> Instant.EPOCH.plusNanos(host.clock().read().latest()));
     Optional<ArchiveReport> archive =
         archiving.map(next -> next.start(running, receivedClock, open));
+    VolumeLimit volume =
+        new VolumeLimit(
+            storage.guard(),
+            VolumeSettings.of(settings).logBytes(),
+            mode.isShared(),
+            archiving.filter(Archiving::canEvict).isPresent());
     if (role != Role.RECEIVER) {
+      open.add(VolumeWatch.start(storage, running.agents(), volume, !mode.isShared(), clock));
       LaneAnnouncer.Inputs inputs =
           new LaneAnnouncer.Inputs(
               () -> storage.laneRules().values(),
@@ -191,14 +201,17 @@ record Backend(
       backend.limits.add(storage.documents()::limitUses);
       backend.limits.add(storage.metrics());
       backend.limits.add(storage.traces().limits());
-      backend.limits.add(StorageMetrics.limits(settings, storage));
+      backend.limits.add(StorageMetrics.limits(settings, storage, volume));
     }
-    StorageMetrics.register(backend.meter(), settings, storage, host);
+    StorageMetrics.register(backend.meter(), settings, storage, host, volume);
     running.register(backend.meter());
     files.register(backend.meter());
     backend.problems.add(
         OutageNotice.Kind.FILES_MISSING,
         () -> files.problem(!settings.enabled(ConfigKey.AUTH_ENABLED)));
+    backend.problems.add(
+        OutageNotice.Kind.RETENTION_CUT_SHORT,
+        () -> storage.guard().drops().problem(storage.guard().trustedUnixNanos()));
     archive.ifPresent(report -> {
       report.register(backend.meter());
       backend.problems.add(OutageNotice.Kind.BACKUP_STALE, report::staleness);

@@ -35,6 +35,11 @@ public interface ArchivedServer {
    */
   boolean isCurrent();
 
+  /** The size of the units to evict before their local retention ends, to fit the volume. */
+  default long excessBytes() {
+    return 0;
+  }
+
   /** The time at which ages are measured: the clock's, unless that may be ahead. */
   default Instant trustedTime(InstantSource clock) {
     return clock.instant();

@@ -68,10 +68,21 @@ final class Archiver {
       if (context.server().isCurrent()) {
         errors.attempt("uploading", Remedy.CHECK_OBJECT_STORE, this::upload);
       }
-      errors.attempt("evicting", Remedy.CHECK_OBJECT_STORE, () -> evictions.evict(held));
+      errors.attempt("evicting", Remedy.CHECK_OBJECT_STORE, this::evict);
     }
     errors.attempt("local files", Remedy.CHECK_DISK, context::deleteScratch);
     report();
+  }
+
+  private void evict() throws IOException, InterruptedException {
+    // A full volume cannot wait for the next maintenance to hold the latest uploads.
+    if (context.server().excessBytes() > 0) {
+      Set<String> keys = catalog.keys(LocalUnit.all(context));
+      if (!held.containsAll(keys)) {
+        hold(keys);
+      }
+    }
+    evictions.evict(held);
   }
 
   private void upload() throws IOException, InterruptedException {

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes units from the local disk once they are old enough and archived.
+ * Removes units from the local disk once they are archived, and old enough or in excess of the volume.
  *
  * <p>After an eviction, the object may be the only copy of the unit. So it must be safe from
  * garbage collection, and intact: its key must be in the hold that this server has published, and
@@ -60,11 +60,7 @@ final class UnitEvictions {
    */
   void evict(Set<String> held) throws IOException, InterruptedException {
     long startNanos = context.nowNanos();
-    List<LocalUnit> due =
-        LocalUnit.all(context).stream()
-            .filter(local -> isDue(local, held))
-            .sorted(Comparator.comparingLong(local -> local.unit().lastUnixNanos()))
-            .toList();
+    List<LocalUnit> due = due(held);
     verified.retainAll(catalog.keys(due));
     for (LocalUnit local : due) {
       evict(local, catalog.object(local).orElseThrow());
@@ -74,12 +70,31 @@ final class UnitEvictions {
     }
   }
 
-  private boolean isDue(LocalUnit local, Set<String> held) {
+  /** Units that the store will still rewrite go last, because it must then download them. */
+  private List<LocalUnit> due(Set<String> held) {
+    List<LocalUnit> archived =
+        LocalUnit.all(context).stream()
+            .filter(local -> !local.isEvicted())
+            .filter(local -> catalog.object(local).filter(it -> held.contains(it.key())).isPresent())
+            .sorted(
+                Comparator.comparing((LocalUnit local) -> !local.unit().isFinal())
+                    .thenComparingLong(local -> local.unit().lastUnixNanos()))
+            .toList();
+    long excessBytes = context.server().excessBytes();
+    List<LocalUnit> due = new ArrayList<>();
+    for (LocalUnit local : archived) {
+      if (excessBytes > 0 || isOld(local)) {
+        due.add(local);
+        excessBytes -= local.unit().sizeBytes();
+      }
+    }
+    return due;
+  }
+
+  private boolean isOld(LocalUnit local) {
     long ageNanos = UnixNanos.of(context.trustedTime()) - local.unit().lastUnixNanos();
-    return !local.isEvicted()
-        && local.unit().isFinal()
-        && Duration.ofNanos(ageNanos).compareTo(local.store().localRetention()) >= 0
-        && catalog.object(local).filter(object -> held.contains(object.key())).isPresent();
+    return local.unit().isFinal()
+        && Duration.ofNanos(ageNanos).compareTo(local.store().localRetention()) >= 0;
   }
 
   /** Verifies the whole object first, because the local copy may be the last intact one. */

@@ -45,6 +45,7 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   long endOffset = 1_000;
   long logWholeFromOffset;
   Duration localRetention = Duration.ZERO;
+  long excessBytes;
 
   /** How far the trusted time is behind the clock. */
   Duration clockError = Duration.ZERO;
@@ -137,6 +138,11 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   @Override
   public boolean isShared() {
     return isShared;
+  }
+
+  @Override
+  public long excessBytes() {
+    return excessBytes;
   }
 
   @Override

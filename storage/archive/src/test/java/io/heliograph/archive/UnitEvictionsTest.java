@@ -55,6 +55,19 @@ final class UnitEvictionsTest extends TwoServers {
   }
 
   @Test
+  void fullVolume_evictsTheOldestUnits_withoutWaitingForTheirAgeOrTheNextHold() throws Exception {
+    holder.localRetention = Duration.ofNanos(clock.unixNanos());
+    holder.units.write(2, ROWS);
+    holder.excessBytes = 1;
+
+    holder.round();
+
+    assertThat(evicted()).containsExactly("1");
+    String hold = Iterables.getOnlyElement(bucket.keys("/holds/"));
+    assertThat(Hold.decode(hold, bucket.get(hold).orElseThrow())).hasSize(2);
+  }
+
+  @Test
   void unitThatTheStoreWillStillChange_staysOnTheDisk() throws Exception {
     holder.units.areFinal = false;
 

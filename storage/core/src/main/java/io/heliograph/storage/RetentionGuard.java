@@ -39,11 +39,13 @@ public final class RetentionGuard {
   private final InstantSource wallClock;
   private final Duration loweringDelay;
   private final LimitsInForce limits = new LimitsInForce();
+  private final SizeDrops drops = new SizeDrops();
   private final Map<String, Lowered> lowered = new ConcurrentSkipListMap<>();
   private final DiskSpace disk;
   private final Duration sizeDelay;
   private final Map<String, SizePressure> pressures = new ConcurrentSkipListMap<>();
   private volatile RulePeriods rules = RulePeriods.UNKNOWN;
+  private volatile VolumeShares volume = VolumeShares.UNLIMITED;
   private volatile boolean isLogRejecting;
 
   /**
@@ -100,6 +102,18 @@ public final class RetentionGuard {
 
   public LimitsInForce limits() {
     return limits;
+  }
+
+  public SizeDrops drops() {
+    return drops;
+  }
+
+  public VolumeShares volume() {
+    return volume;
+  }
+
+  public void shareVolume(VolumeShares shares) {
+    volume = shares;
   }
 
   /** The reading that the wall clock will have at a trusted time. */

@@ -1,10 +1,12 @@
 package io.heliograph.server;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.FlushRequest;
@@ -36,28 +38,17 @@ class FullDiskIT {
 
   private final ServedItems items = new ServedItems();
   private final SplittableRandom random = new SplittableRandom(1);
-  private boolean isMounted;
+  private @Nullable SmallVolume volume;
 
   @BeforeEach
-  void mount() throws InterruptedException {
-    isMounted = succeeds("mount", "-t", "tmpfs", "-o", "size=32m", "tmpfs", disk.toString());
-    assumeTrue(isMounted, "mounting a tmpfs is not permitted here; it needs root on Linux");
+  void mount() {
+    volume = SmallVolume.mount(disk, 32);
   }
 
   @AfterEach
-  void unmount() throws InterruptedException {
-    assertThat(!isMounted || succeeds("umount", "--lazy", disk.toString())).isTrue();
-  }
-
-  private static boolean succeeds(String... command) throws InterruptedException {
-    try {
-      return new ProcessBuilder(command)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start()
-              .waitFor()
-          == 0;
-    } catch (IOException e) {
-      return false;
+  void unmount() {
+    if (volume != null) {
+      volume.close();
     }
   }
 
@@ -68,19 +59,8 @@ class FullDiskIT {
     return RunningServer.start(disk.resolve(dataDirectory), settings);
   }
 
-  /** Takes every free byte, as another process would. */
   private Path fillDisk() throws IOException {
-    Path file = Files.createTempFile(disk, "other", "");
-    try (OutputStream out = Files.newOutputStream(file)) {
-      assertThatThrownBy(
-              () -> {
-                while (true) {
-                  out.write(new byte[1 << 16]);
-                }
-              })
-          .isInstanceOf(IOException.class);
-    }
-    return file;
+    return requireNonNull(volume).fill();
   }
 
   private void sendItems(ServerClient client) {
@@ -174,7 +154,7 @@ class FullDiskIT {
         ServerClient client = ServerClient.of(server);
         ServerClient flooding = ServerClient.of(server, "flood")) {
       sendItems(client);
-      while (client.get("/readyz").statusCode() == 200) {
+      for (int request = 0; request < 32; request++) {
         newest = bulk();
         var _ = flooding.send(newest);
         var _ = client.admin().flush(FlushRequest.getDefaultInstance());
@@ -182,7 +162,7 @@ class FullDiskIT {
     }
     // The log's segments are deleted at the start, so only retention can free this space.
     long bytes = Files.getFileStore(disk).getUsableSpace();
-    Files.write(disk.resolve("other"), new byte[(int) (bytes - (10 << 20))]);
+    Files.write(disk.resolve("other"), new byte[(int) (bytes - (14 << 20))]);
 
     try (HeliographServer server = start("data", Map.of("traces.tenant-max-size", "flood=2MiB"));
         ServerClient client = ServerClient.of(server);

@@ -54,11 +54,16 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "server",
         "has no room for the data that retention rules keep",
         "A size limit drops that data after retention-rules.size-delay. Run heliograph servers, and raise the limit or shorten the rules."),
+    RETENTION_CUT_SHORT(
+        "HeliographRetentionCutShort",
+        "server",
+        "has dropped data before its retention ended",
+        "The volume or a size limit is too small for the retention. Run heliograph servers for the limit, and raise it or shorten the retention."),
     LIMIT_LOWERED(
         "HeliographLimitLowered",
         "server",
         "will delete most of a store or of a tenant's data",
-        "A lowered size limit or retention period applies after retention-delay. Run heliograph servers for the setting and the time. To keep the data, correct the setting and restart."),
+        "A lowered size limit or retention period, or a disk that stays full, deletes data after retention-delay. Run heliograph servers for the cause and the time. To keep the data, correct the setting and restart, or free disk space."),
     CERTIFICATE_EXPIRING(
         "HeliographCertificateExpiring",
         "server",
@@ -114,7 +119,7 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
     /** All tenants get the alert, so one that may concern only another tenant is not critical. */
     private String severity() {
       return switch (this) {
-        case CHECK_FAILING, HA_TABLE_FULL, HA_SCRAPE_GAPS, CERTIFICATE_EXPIRING -> "warning";
+        case RETENTION_CUT_SHORT, CHECK_FAILING, HA_TABLE_FULL, HA_SCRAPE_GAPS, CERTIFICATE_EXPIRING -> "warning";
         default -> "critical";
       };
     }

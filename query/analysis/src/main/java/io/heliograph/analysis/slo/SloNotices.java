@@ -131,9 +131,11 @@ final class SloNotices {
     return horizons.stream()
         .filter(horizon -> horizon.signal().equals(signal))
         .filter(horizon -> horizon.unixNanos() / NANOS_PER_MILLI > windowStartUnixMillis)
-        .map(horizon ->
-            "Shard %d has dropped its %s up to %s because of a size limit, so those events are missing from the budget."
-                .formatted(horizon.shard(), signal, seconds(horizon.unixNanos())))
+        .map(CallShards.Horizon::text)
+        .map(text ->
+            Character.toUpperCase(text.charAt(0))
+                + text.substring(1)
+                + ", so those events are missing from the budget.")
         .sorted()
         .toList();
   }

@@ -43,6 +43,7 @@ public final class CachedLogql {
       throws InterruptedException {
     if (LogqlQueries.parse("query", request.getQuery()) instanceof MetricExpr metric) {
       Metrics query = new Metrics(call, request, metric);
+      call.shards().readsFrom(() -> query.lines().startUnixNanos());
       responses.send(query.response(estimator.run(call, request.getAccuracy(), query)));
     } else {
       queries.execute(call, request, responses);

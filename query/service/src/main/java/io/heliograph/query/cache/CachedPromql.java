@@ -33,6 +33,7 @@ public final class CachedPromql {
 
   /** The same as {@link PromqlQueries#query}; statistics count only what this call evaluated. */
   public QueryResponse query(Call call, QueryRequest request) {
+    call.shards().readsFrom(() -> firstSampleUnixNanos(call, request));
     if (cache.isBypassed(call) || !request.hasStartUnixNano() || request.getStartUnixNano() < 0) {
       return queries.query(call, request);
     }
@@ -48,6 +49,20 @@ public final class CachedPromql {
     return cache.get(call, ChangedStore.METRICS, evaluation).response.toBuilder()
         .setStatistics(QueryResponses.total(evaluation.statistics))
         .build();
+  }
+
+  private long firstSampleUnixNanos(Call call, QueryRequest request) {
+    try {
+      return new PromqlShape(queries.prepare(call, request))
+          .reads().stream()
+              .mapToLong(Range::lowerEndpoint)
+              // info() reads at the times of its argument, which are among the others.
+              .filter(first -> first != Long.MIN_VALUE)
+              .min()
+              .orElse(Long.MAX_VALUE);
+    } catch (EvaluationException e) {
+      return Long.MIN_VALUE;
+    }
   }
 
   /**

@@ -1,5 +1,10 @@
 package io.heliograph.query.call;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.util.function.Predicate;
+import java.util.function.LongSupplier;
+import java.util.Optional;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.log.LogEnds;
@@ -66,7 +71,17 @@ public final class CallShards {
       List<Horizon> horizons) {}
 
   /** The time up to which a shard has dropped a signal's data because of a size limit. */
-  public record Horizon(int shard, String signal, long unixNanos) {}
+  public record Horizon(int shard, String signal, long unixNanos) {
+
+    /** A sentence in lower case, without a full stop. A single server is shard 0. */
+    public String text() {
+      return "%s has dropped its %s up to %s because of a size limit"
+          .formatted(
+              shard == 0 ? "the server" : "shard " + shard,
+              signal,
+              Instant.EPOCH.plusNanos(unixNanos).truncatedTo(ChronoUnit.SECONDS));
+    }
+  }
 
   private final Policy policy;
   private final Set<Warning> warnings = new LinkedHashSet<>();
@@ -74,6 +89,7 @@ public final class CallShards {
   private final Map<Integer, String> replicas = new HashMap<>();
   private final Map<Integer, String> preferred = new HashMap<>();
   private final Set<Horizon> horizons = new LinkedHashSet<>();
+  private volatile Optional<LongSupplier> readStart = Optional.empty();
   private LogEnds required = LogEnds.NONE;
   private boolean hasMixedReplicas;
   private volatile Supplier<List<ThinnedRange>> thinned = List::of;
@@ -154,8 +170,26 @@ public final class CallShards {
         .asRuntimeException();
   }
 
+  /** Keeps the latest horizon of each shard and signal. */
   public synchronized void add(Horizon horizon) {
-    horizons.add(horizon);
+    Predicate<Horizon> isSame = it -> it.shard == horizon.shard && it.signal.equals(horizon.signal);
+    horizons.removeIf(isSame.and(it -> it.unixNanos < horizon.unixNanos));
+    if (horizons.stream().noneMatch(isSame)) {
+      horizons.add(horizon);
+    }
+  }
+
+  /**
+   * Names the earliest event time of a query whose windows or offsets reach before its range.
+   *
+   * @param unixNanos called only if a size limit has dropped data
+   */
+  public void readsFrom(LongSupplier unixNanos) {
+    readStart = Optional.of(unixNanos);
+  }
+
+  Optional<Long> readStartUnixNanos() {
+    return readStart.map(LongSupplier::getAsLong);
   }
 
   public synchronized List<Horizon> horizons() {
@@ -203,7 +237,7 @@ public final class CallShards {
   public synchronized void include(Report report) {
     warnings.addAll(report.warnings);
     report.missing.forEach(missing::putIfAbsent);
-    horizons.addAll(report.horizons);
+    report.horizons.forEach(this::add);
     require(report.required);
     hasMixedReplicas |= report.hasCopies;
   }

@@ -1,90 +1,117 @@
 package io.heliograph.query.call;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.heliograph.api.v1.ReadExportRequest;
 import com.google.protobuf.Message;
 import io.heliograph.api.v1.ClockServiceGrpc;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
+import io.heliograph.api.v1.DependencyServiceGrpc;
+import io.heliograph.api.v1.ErrorServiceGrpc;
+import io.heliograph.api.v1.ExportSelection;
+import io.heliograph.api.v1.ExportServiceGrpc;
+import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.LatencyServiceGrpc;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.MetricServiceGrpc;
+import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.api.v1.ProfileSelection;
 import io.heliograph.api.v1.ProfileServiceGrpc;
-import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
-import io.heliograph.query.call.CallShards.Horizon;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Warns about data that a shard has dropped. Shards reach their size limits at different times. A
- * time range that one of them has partly dropped would look complete, because the others still have
- * data in it.
+ * Warns about the data that size limits have dropped before its retention ended. Only the range of
+ * the request counts: an analysis of the last hour stays complete, even if it also looks for a
+ * week of history.
  */
 final class RetentionWarnings {
 
   private static final Map<String, Set<String>> SIGNALS_BY_SERVICE =
-      Map.of(
-          TraceServiceGrpc.SERVICE_NAME,
-          Set.of("traces"),
-          ClockServiceGrpc.SERVICE_NAME,
-          Set.of("traces"),
-          LatencyServiceGrpc.SERVICE_NAME,
-          Set.of("traces"),
-          LogServiceGrpc.SERVICE_NAME,
-          Set.of("logs"),
-          MetricServiceGrpc.SERVICE_NAME,
-          Set.of("metrics"),
-          ProfileServiceGrpc.SERVICE_NAME,
-          Set.of("profiles", "traces"),
-          CorrelationServiceGrpc.SERVICE_NAME,
-          Set.of("traces", "logs", "metrics"));
+      Map.ofEntries(
+          Map.entry(TraceServiceGrpc.SERVICE_NAME, Set.of("traces")),
+          Map.entry(ClockServiceGrpc.SERVICE_NAME, Set.of("traces")),
+          Map.entry(LatencyServiceGrpc.SERVICE_NAME, Set.of("traces")),
+          Map.entry(DependencyServiceGrpc.SERVICE_NAME, Set.of("traces")),
+          Map.entry(LogServiceGrpc.SERVICE_NAME, Set.of("logs")),
+          Map.entry(MetricServiceGrpc.SERVICE_NAME, Set.of("metrics")),
+          Map.entry(ProfileServiceGrpc.SERVICE_NAME, Set.of("profiles")),
+          Map.entry(ErrorServiceGrpc.SERVICE_NAME, Set.of("traces", "logs")),
+          Map.entry(PodServiceGrpc.SERVICE_NAME, Set.of("logs", "metrics")),
+          Map.entry(HostServiceGrpc.SERVICE_NAME, Set.of("traces", "logs", "metrics")),
+          Map.entry(CorrelationServiceGrpc.SERVICE_NAME, Set.of("traces", "logs", "metrics")),
+          Map.entry(ExportServiceGrpc.SERVICE_NAME, Set.of()));
 
   private RetentionWarnings() {}
 
-  /** One warning for each horizon that the request's range starts before. */
-  static List<String> of(String service, Message request, Collection<Horizon> horizons) {
-    Set<String> signals = SIGNALS_BY_SERVICE.getOrDefault(service, Set.of());
-    return horizons.stream()
-        .filter(horizon -> signals.contains(horizon.signal()))
-        .filter(horizon -> startUnixNanos(request) <= horizon.unixNanos())
-        .map(horizon ->
-            "shard %d has dropped its %s up to %s because of a size limit; other shards may still have that period"
-                .formatted(
-                    horizon.shard(),
-                    horizon.signal(),
-                    Instant.EPOCH.plusNanos(horizon.unixNanos()).truncatedTo(ChronoUnit.SECONDS)))
+  /**
+   * One warning for each horizon that the request starts before. A request without a range, such as
+   * a look-up by ID, is never marked.
+   */
+  static List<Warning> of(String service, Message request, CallShards shards) {
+    // The plan of an export has the warning. A client would read an incomplete slice again.
+    if (!SIGNALS_BY_SERVICE.containsKey(service) || request instanceof ReadExportRequest) {
+      return List.of();
+    }
+    List<String> signals =
+        Stream.concat(
+                SIGNALS_BY_SERVICE.get(service).stream(),
+                parts(request).flatMap(RetentionWarnings::selectedSignal))
+            .toList();
+    long start = shards.readStartUnixNanos().orElseGet(() -> startUnixNanos(request));
+    return shards.horizons().stream()
+        .filter(horizon -> signals.contains(horizon.signal()) && start <= horizon.unixNanos())
+        .map(CallShards.Horizon::text)
         .sorted()
+        .map(WarningKind.DATA_LOST::warning)
         .toList();
   }
 
-  /** A request without a range, such as a look-up by ID, is never marked. */
+  /** A message, and the messages in its singular fields at any depth. */
+  private static Stream<Message> parts(Message message) {
+    return Stream.concat(
+        Stream.of(message),
+        message.getAllFields().values().stream()
+            .flatMap(value -> value instanceof Message part ? parts(part) : Stream.empty()));
+  }
+
+  private static Stream<String> selectedSignal(Message part) {
+    return switch (part) {
+      case ProfileSelection selection
+          when !selection.getSpans().isEmpty() || selection.getSpeedValue() != 0 ->
+          Stream.of("traces");
+      case ExportSelection selection ->
+          Stream.of(
+              selection.getSignal().name().replace("EXPORT_SIGNAL_", "").toLowerCase(Locale.ROOT));
+      default -> Stream.empty();
+    };
+  }
+
+  /** A comparison has two ranges, and either may reach into the dropped period. */
   private static long startUnixNanos(Message request) {
-    if (request instanceof QueryRequest promql) {
-      if (promql.hasStartUnixNano()) {
-        return promql.getStartUnixNano();
-      }
-      return promql.hasEndUnixNano() ? promql.getEndUnixNano() : Long.MAX_VALUE;
-    }
-    // A comparison of profiles has two selections, and either may reach into the dropped period.
-    OptionalLong ofProfiles =
-        request.getAllFields().values().stream()
-            .filter(ProfileSelection.class::isInstance)
-            .mapToLong(selection -> ((ProfileSelection) selection).getRange().getStartUnixNano())
-            // A baseline without a range has that of the selection.
-            .filter(start -> start != 0)
-            .min();
-    if (ofProfiles.isPresent()) {
-      return ofProfiles.getAsLong();
-    }
-    FieldDescriptor field = request.getDescriptorForType().findFieldByName("range");
-    return field != null && request.getField(field) instanceof TimeRange range
-        ? range.getStartUnixNano()
-        : Long.MAX_VALUE;
+    return parts(request)
+        .mapToLong(part ->
+            switch (part) {
+              case TimeRange range -> range.getStartUnixNano();
+              // A baseline without a range has that of the selection.
+              case ProfileSelection _ -> Long.MAX_VALUE;
+              default -> omitsRange(part) ? 0 : Long.MAX_VALUE;
+            })
+        .min()
+        .orElseThrow();
+  }
+
+  /** An omitted range means all time. */
+  private static boolean omitsRange(Message message) {
+    FieldDescriptor field = message.getDescriptorForType().findFieldByName("range");
+    return field != null && message.getField(field) instanceof TimeRange && !message.hasField(field);
   }
 }

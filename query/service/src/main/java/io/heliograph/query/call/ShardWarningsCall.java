@@ -63,15 +63,13 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
   }
 
   private List<Warning> warnings() {
-    List<CallShards.Horizon> horizons = shards.horizons();
-    if (horizons.isEmpty()) {
+    if (shards.horizons().isEmpty()) {
       return shards.warnings();
     }
     String service = String.valueOf(getMethodDescriptor().getServiceName());
     return Stream.concat(
             shards.warnings().stream(),
-            RetentionWarnings.of(service, context.request().message(), horizons).stream()
-                .map(Warning::other))
+            RetentionWarnings.of(service, context.request().message(), shards).stream())
         .toList();
   }
 

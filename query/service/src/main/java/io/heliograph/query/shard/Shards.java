@@ -1,5 +1,6 @@
 package io.heliograph.query.shard;
 
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.shard.ShardMap;
@@ -260,6 +261,7 @@ public final class Shards {
 
   /** Warns a call of the data that this server lacks and other shards may have. */
   void reportGaps(Call call) {
+ reportHorizons(call.tenant(), call.shards());
     if (isSingle()) {
       return;
     }
@@ -267,16 +269,15 @@ public final class Shards {
     if (!call.shards().policy().isStrong()) {
       directory.lagWarning(call.shards().policy().store()).ifPresent(call.shards()::warn);
     }
-    reportHorizon(call, "traces", local.traces().changes());
-    reportHorizon(call, "logs", local.logs().changes());
-    reportHorizon(call, "metrics", local.metrics().changes());
-    reportHorizon(call, "profiles", local.profiles().changes());
   }
 
-  private void reportHorizon(Call call, String signal, ChangeTracker changes) {
-    long unixNanos = changes.sizeHorizonUnixNanos(call.tenant());
-    if (unixNanos != 0) {
-      call.shards().add(new CallShards.Horizon(local.number(), signal, unixNanos));
+  /** Tells a call the times up to which size limits have dropped this server's data. */
+  public void reportHorizons(String tenant, CallShards call) {
+    for (String signal : Signal.labels()) {
+      long unixNanos = local.logs().sizeDrops().horizonUnixNanos(signal, tenant);
+      if (unixNanos != 0) {
+        call.add(new CallShards.Horizon(local.number(), signal, unixNanos));
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.server.archive;
 
+import io.heliograph.server.storage.VolumeSettings;
 import io.heliograph.archive.RestorePoint;
 import io.heliograph.archive.SnapshotDownload;
 import io.heliograph.archive.Timelines;
@@ -75,7 +76,7 @@ public record ArchiveSource(
             Closeables.opening(open -> {
               open.add(store);
               try {
-                long cacheBytes = settings.sizeBytes(ConfigKey.OBJECT_STORE_CACHE_SIZE);
+                long cacheBytes = VolumeSettings.of(settings).cacheBytes();
                 return new ArchiveSource(
                     store,
                     BlockCache.open(store, root.resolve(DataDirectory.CACHE), cacheBytes),

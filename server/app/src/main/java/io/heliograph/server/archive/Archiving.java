@@ -81,6 +81,11 @@ public final class Archiving {
     }
 
     @Override
+    public long excessBytes() {
+      return storage.guard().volume().evictedBytes();
+    }
+
+    @Override
     public boolean holdsLease() {
       return running.lease().isHeldWithAllStores();
     }
@@ -138,6 +143,11 @@ public final class Archiving {
     } catch (IOException | IllegalArgumentException | CorruptFileException e) {
       throw ObjectStoreSettings.rejection(e);
     }
+  }
+
+  /** Whether this server uploads its units, and so can evict them. */
+  public boolean canEvict() {
+    return archive.isPresent();
   }
 
   private static ArchiveConfig config(Settings settings) {

@@ -39,15 +39,13 @@ public enum ConfigKey {
   INGEST_LOG_MAX_SIZE(
       "ingest-log.max-size",
       Kind.SIZE,
-      "20GiB",
-      "Size of the ingest log (write-ahead log) before backpressure; at least four segments"),
+      "auto", "Size of the ingest log (write-ahead log) before backpressure; at least four segments. auto is a tenth of the volume, from 16 MiB to 100 GiB"),
   INGEST_LOG_MIN_FREE_SPACE(
       "ingest-log.min-free-space",
       Kind.SIZE,
-      "1GiB",
-      "Free disk space below which exports are rejected"),
+      "auto", "Free disk space below which exports are rejected; auto is a tenth of the volume, from 16 MiB to 1 GiB"),
   INGEST_LOG_SEGMENT_SIZE(
-      "ingest-log.segment-size", Kind.SIZE, "128MiB", "Size of one ingest log file"),
+      "ingest-log.segment-size", Kind.SIZE, "auto", "Size of one ingest log file; auto is a sixteenth of the log, up to 128 MiB"),
   INGEST_LOG_COMPRESSION(
       "ingest-log.compression",
       Kind.SWITCH,
@@ -158,7 +156,7 @@ public enum ConfigKey {
   OBJECT_STORE_SECRET_KEY_FILE(
       "object-store.secret-key-file", Kind.TEXT, "", "File with the secret access key"),
   OBJECT_STORE_CACHE_SIZE(
-      "object-store.cache-size", Kind.SIZE, "10GiB", "Size of the local disk cache for reads"),
+      "object-store.cache-size", Kind.SIZE, "auto", "Size of the local disk cache for reads; auto is a tenth of the volume, up to half of its free space"),
   OBJECT_STORE_SNAPSHOT_INTERVAL(
       "object-store.snapshot-interval",
       Kind.DURATION,
@@ -218,7 +216,7 @@ public enum ConfigKey {
       "",
       "Per-tenant override of retention-rules.max-period"),
   TRACES_RETENTION("traces.retention", Kind.DURATION, "7d", "Retention period for traces"),
-  TRACES_MAX_SIZE("traces.max-size", Kind.SIZE, "100GiB", "Size limit for traces"),
+  TRACES_MAX_SIZE("traces.max-size", Kind.SIZE, "auto", "Size limit for traces; with auto, only the volume limits them"),
   TRACES_LOCAL_RETENTION(
       "traces.local-retention",
       Kind.DURATION,
@@ -232,7 +230,7 @@ public enum ConfigKey {
   TRACES_TENANT_MAX_SIZE(
       "traces.tenant-max-size", Kind.TENANT_SIZES, "", "Per-tenant size limit for traces"),
   LOGS_RETENTION("logs.retention", Kind.DURATION, "7d", "Retention period for log records"),
-  LOGS_MAX_SIZE("logs.max-size", Kind.SIZE, "100GiB", "Size limit for log records"),
+  LOGS_MAX_SIZE("logs.max-size", Kind.SIZE, "auto", "Size limit for log records; with auto, only the volume limits them"),
   LOGS_LOCAL_RETENTION(
       "logs.local-retention",
       Kind.DURATION,
@@ -246,8 +244,7 @@ public enum ConfigKey {
   METRICS_MAX_SIZE(
       "metrics.max-size",
       Kind.SIZE,
-      "100GiB",
-      "Size limit for data points. The last two hours count only when the disk is full"),
+      "auto", "Size limit for data points; with auto, only the volume limits them. The last two hours count only when the disk is full"),
   METRICS_LOCAL_RETENTION(
       "metrics.local-retention",
       Kind.DURATION,
@@ -297,7 +294,7 @@ public enum ConfigKey {
       "Time without requests from the elected replica before another takes over"),
 
   PROFILES_RETENTION("profiles.retention", Kind.DURATION, "7d", "Retention period for profiles"),
-  PROFILES_MAX_SIZE("profiles.max-size", Kind.SIZE, "100GiB", "Size limit for profiles"),
+  PROFILES_MAX_SIZE("profiles.max-size", Kind.SIZE, "auto", "Size limit for profiles; with auto, only the volume limits them"),
   PROFILES_LOCAL_RETENTION(
       "profiles.local-retention",
       Kind.DURATION,

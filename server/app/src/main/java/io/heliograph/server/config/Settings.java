@@ -219,6 +219,11 @@ public final class Settings {
         : sizeBytes(key, text);
   }
 
+  /** The size, or {@code autoBytes} for the value {@code auto}. */
+  public long sizeBytes(ConfigKey key, long autoBytes) {
+    return isAuto(key) ? autoBytes : sizeBytes(key);
+  }
+
   private long sizeBytes(ConfigKey key, String text) {
     String size = TextFiles.strip(text);
     long bytes = Quantities.sizeBytes(size).orElseThrow(() -> invalidValue(key));

@@ -30,18 +30,19 @@ public final class DataSnapshots {
   static final String METRICS = Signal.METRICS.label();
   static final String DOCUMENTS = "documents";
 
+  static final String SIZE_DROPS = "size-drops";
   private static final String SPAN_HISTORY = "span-history";
   public static final String INGEST_LOG = "ingest-log";
 
   /** Files that are replaced atomically. They are linked after the stores, so are never older. */
   private static final List<String> PUBLISHED =
       List.of(
-          DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SPAN_HISTORY, DataDirectory.CLUSTER);
+          DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SPAN_HISTORY, SIZE_DROPS, DataDirectory.CLUSTER);
 
   private static final SnapshotFetcher.Content CONTENT =
       new SnapshotFetcher.Content(
           storesAnd(DataDirectory.SET_ASIDE, DataDirectory.DETECTION, DataDirectory.CLUSTER),
-          Set.of(SPAN_HISTORY),
+          Set.of(SPAN_HISTORY, SIZE_DROPS),
           DirectoryVerifier::verifySnapshot);
 
   private DataSnapshots() {}

@@ -14,7 +14,7 @@ public record HeapShares(ProcessBudget budget) {
 
   /** The memory of all running queries. */
   public long queryBytes(Settings settings) {
-    return sizeBytes(settings, ConfigKey.QUERY_MAX_MEMORY, budget.queryBytes());
+    return settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY, budget.queryBytes());
   }
 
   public long ruleBytes(Settings settings) {
@@ -26,15 +26,11 @@ public record HeapShares(ProcessBudget budget) {
   }
 
   long columnCacheBytes(Settings settings) {
-    return sizeBytes(settings, ConfigKey.QUERY_COLUMN_CACHE_SIZE, budget.columnCacheBytes());
+    return settings.sizeBytes(ConfigKey.QUERY_COLUMN_CACHE_SIZE, budget.columnCacheBytes());
   }
 
   long resultCacheBytes(Settings settings) {
-    return sizeBytes(settings, ConfigKey.QUERY_RESULT_CACHE_SIZE, budget.resultCacheBytes());
-  }
-
-  private static long sizeBytes(Settings settings, ConfigKey key, long autoBytes) {
-    return settings.isAuto(key) ? autoBytes : settings.sizeBytes(key);
+    return settings.sizeBytes(ConfigKey.QUERY_RESULT_CACHE_SIZE, budget.resultCacheBytes());
   }
 
   /** The server-wide series limit that this server announces. */

@@ -40,7 +40,7 @@ public final class HostWatch implements AutoCloseable {
     Duration delay = settings.duration(ConfigKey.RETENTION_DELAY);
     isCacheSizeAuto = settings.isAuto(ConfigKey.QUERY_COLUMN_CACHE_SIZE);
     clock = new GuardedClock(serverClock, serverClock::nanoTime, delay);
-    disk = DiskSpace.of(root, settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE));
+    disk = DiskSpace.of(root, VolumeSettings.of(settings).minFreeBytes());
     clockWatch = new ClockWatch(clock, root.resolve("clock"), delay);
     reserve = new ReserveFile(root.resolve("reserve"), disk);
     if (disk.isExhausted()) {

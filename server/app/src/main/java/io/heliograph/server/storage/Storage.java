@@ -250,6 +250,7 @@ public final class Storage implements AutoCloseable {
       Closeables open) {
     Inventories inventories = Inventories.open(directory.root());
     inventories.requireNone(inventories.problems().stream().filter(Finding::isOfManifest).toList());
+    environment.guard().drops().load(directory.root().resolve(DataSnapshots.SIZE_DROPS));
     InstantSource clock = environment.clock();
     LongSupplier nanoTime = environment.nanoTime();
     MemoryBudget liveRows = ProcessBudget.MEMORY.part(config.liveRowsBytes());

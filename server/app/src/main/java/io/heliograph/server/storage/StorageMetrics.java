@@ -1,5 +1,8 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.storage.lifetime.VolumeLimit;
+import com.google.common.math.LongMath;
+import java.util.HashMap;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitSource;
@@ -27,30 +30,38 @@ public final class StorageMetrics {
       new Limit(
           "store_bytes",
           "Size of a store",
-          "The oldest data is deleted before its retention period ends. Raise the signal's max-size.");
+          "The oldest data is deleted before its retention period ends. Grow the volume, or raise the signal's max-size.");
 
   private StorageMetrics() {}
 
   /** The size limits of the stores. */
-  public static LimitSource limits(Settings settings, Storage storage) {
-    Map<String, Long> limits = maxSizesBytes(settings);
+  public static LimitSource limits(Settings settings, Storage storage, VolumeLimit volume) {
     return () -> {
       Map<String, Long> sizes = storage.sizesBytes();
-      return limits.entrySet().stream()
+      return maxSizesBytes(settings, sizes, volume).entrySet().stream()
           .map(max ->
               SIZE.ofServer(sizes.getOrDefault(max.getKey(), 0L), max.getValue()).by(max.getKey()))
           .toList();
     };
   }
 
-  private static Map<String, Long> maxSizesBytes(Settings settings) {
-    return Stream.of(Signal.values())
-        .collect(
-            Collectors.toMap(
-                Signal::label, signal -> settings.sizeBytes(SignalKeys.of(signal).maxSize())));
+  /** The size to which each store can grow if the others do not. Omits unlimited stores. */
+  private static Map<String, Long> maxSizesBytes(
+      Settings settings, Map<String, Long> sizes, VolumeLimit volume) {
+    Map<String, Long> limits = new HashMap<>();
+    for (Signal signal : Signal.values()) {
+      long limitBytes =
+          Math.min(
+              settings.sizeBytes(SignalKeys.of(signal).maxSize(), Long.MAX_VALUE),
+              LongMath.saturatedAdd(sizes.getOrDefault(signal.label(), 0L), volume.spareBytes()));
+      if (limitBytes != Long.MAX_VALUE) {
+        limits.put(signal.label(), Math.max(1, limitBytes));
+      }
+    }
+    return limits;
   }
 
-  public static void register(Meter meter, Settings settings, Storage storage, HostWatch host) {
+  public static void register(Meter meter, Settings settings, Storage storage, HostWatch host, VolumeLimit volume) {
     DiskSpace disk = host.publishedDisk();
     bytes(meter, "heliograph.disk.free", "Free space of the data directory's file system")
         .buildWithCallback(measurement -> measurement.record(disk.freeBytes()));
@@ -59,11 +70,10 @@ public final class StorageMetrics {
     byStore(
         bytes(meter, "heliograph.store.size", "Size of the store, for all tenants"),
         storage::sizesBytes);
-    Map<String, Long> limits = maxSizesBytes(settings);
     byStore(
         bytes(
             meter, "heliograph.store.max_size", "Size above which the store drops its oldest data"),
-        () -> limits);
+        () -> maxSizesBytes(settings, storage.sizesBytes(), volume));
     meter
         .gaugeBuilder("heliograph.clock.offset")
         .setDescription("Wall clock minus the time that the server trusts; 0 while they agree")

@@ -43,11 +43,12 @@ public final class StoreConfigs {
 
   private static FileIngestLogConfig ingestLog(Settings settings) {
     FileIngestLogConfig defaults = FileIngestLogConfig.DEFAULT;
+ VolumeSettings volume = VolumeSettings.of(settings);
     return checked(() ->
         new FileIngestLogConfig(
-            settings.sizeBytes(ConfigKey.INGEST_LOG_SEGMENT_SIZE),
-            settings.sizeBytes(ConfigKey.INGEST_LOG_MAX_SIZE),
-            settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE),
+            volume.segmentBytes(),
+            volume.logBytes(),
+            volume.minFreeBytes(),
             defaults.groupBytesMax(),
             settings.enabled(ConfigKey.INGEST_LOG_COMPRESSION)
                 ? PayloadCompression.ADAPTIVE
@@ -112,7 +113,7 @@ public final class StoreConfigs {
     SignalKeys keys = SignalKeys.of(signal);
     return new Retention(
         settings.duration(keys.retention()),
-        settings.sizeBytes(keys.maxSize()),
+        settings.sizeBytes(keys.maxSize(), 0),
         settings.tenantDurations(keys.tenantRetention()),
         settings.tenantSizesBytes(keys.tenantMaxSize()));
   }

@@ -20,7 +20,6 @@ public final class ChangeTracker {
 
     final TimeVersions versions = new TimeVersions();
     long removalVersion;
-    long sizeHorizonUnixNanos;
   }
 
   /** Only writers add entries, so the limit on tenants bounds it. */
@@ -45,18 +44,6 @@ public final class ChangeTracker {
       changes.removalVersion = ++version;
       changes.versions.put(firstUnixNanos, lastUnixNanos, version);
     }
-  }
-
-  /** Reports that a size limit has dropped a tenant's data up to a time. */
-  public synchronized void droppedForSize(String tenant, long lastUnixNanos) {
-    TenantChanges changes = changesOf(tenant);
-    changes.sizeHorizonUnixNanos = Math.max(changes.sizeHorizonUnixNanos, lastUnixNanos);
-  }
-
-  /** The time up to which a size limit has dropped data since startup; 0 if it has not. */
-  public synchronized long sizeHorizonUnixNanos(String tenant) {
-    TenantChanges changes = tenants.get(tenant);
-    return changes == null ? 0 : changes.sizeHorizonUnixNanos;
   }
 
   private TenantChanges changesOf(String tenant) {

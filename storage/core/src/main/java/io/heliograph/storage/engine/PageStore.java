@@ -3,6 +3,7 @@ package io.heliograph.storage.engine;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.stream.Collectors.toSet;
 
+import io.heliograph.storage.SizeDrops;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.FileLinks;
@@ -713,6 +714,11 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   public void behind(int logPartition, long end, String reason) {
     views.behind(logPartition, end, reason);
     changes().reset();
+  }
+
+  /** The data that size limits have dropped in all stores. May be called from any thread. */
+  public SizeDrops sizeDrops() {
+    return environment.guard().drops();
   }
 
   /** The event times at which rows were added or removed. May be called from any thread. */

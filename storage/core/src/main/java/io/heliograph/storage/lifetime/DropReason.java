@@ -4,7 +4,8 @@ package io.heliograph.storage.lifetime;
 public enum DropReason {
   AGE("retention"),
   TENANT_SIZE("tenant-max-size"),
-  SIZE("max-size");
+  SIZE("max-size"),
+  VOLUME("volume");
 
   private final String setting;
 

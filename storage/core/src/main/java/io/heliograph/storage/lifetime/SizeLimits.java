@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * The preferred units are those to thin, or to drop at once if no rule keeps any of their items and
  * thinning cannot help. The fallback units are dropped whole if the limit is still exceeded after
  * the delay. If that would remove kept items, the risk is reported first, and the delay starts with
- * the report. The limits of tenants are applied before that of the whole store.
+ * the report. The limits of tenants are applied before that of the whole store, and their shares of the volume last.
  *
  * <p>Example: the retention is 7 days, a rule keeps errors for 90 days, the limit is 100 GB, and
  * the delay is 1 h. Unit A is 30 days old and thinned to 10 GB. B and C are 5 and 2 days old, and
@@ -106,7 +106,8 @@ public final class SizeLimits<T> {
 
   /** Whether the last {@link #select} left the limit of this tenant exceeded. Any thread. */
   public boolean isWaiting(String tenant) {
-    return waits.containsKey(new LimitKey(DropReason.TENANT_SIZE, tenant));
+    return waits.containsKey(new LimitKey(DropReason.TENANT_SIZE, tenant))
+        || waits.containsKey(new LimitKey(DropReason.VOLUME, tenant));
   }
 
   /**
@@ -118,6 +119,7 @@ public final class SizeLimits<T> {
   public Map<T, DropReason> select(
       Lifetime lifetime, List<StoredUnit<T>> units, Map<String, Long> cutoffs) {
     Round round = new Round(lifetime);
+    guard.drops().expire(lifetime.signal(), (tenant, at) -> lifetime.isExpired(tenant, at, round.now));
     shares.values().removeIf(share -> round.now - share.setUnixNanos > LEADER_NANOS);
     losses.values().removeIf(loss -> round.now - loss.dropUnixNanos() > LOSS_REPORT_NANOS);
     List<RankedUnit<T>> all = units.stream().map(unit -> RankedUnit.of(unit, lifetime)).toList();
@@ -127,6 +129,12 @@ public final class SizeLimits<T> {
         .forEach((tenant, own) ->
             round.limitTenant(tenant, own, cutoffs.getOrDefault(tenant, Long.MIN_VALUE)));
     round.limit(new LimitKey(DropReason.SIZE, ""), all, lifetime.configured().sizeBytesOfAll());
+    long volumeBytes = guard.volume().tenantBytes(lifetime.signal());
+    all.stream()
+        .filter(it -> !it.unit().isEvicted())
+        .collect(Collectors.groupingBy(it -> it.unit().tenant()))
+        .forEach((tenant, local) ->
+            round.limit(new LimitKey(DropReason.VOLUME, tenant), local, volumeBytes));
     waits = round.nextWaits;
     shares.keySet().removeIf(tenant -> !isWaiting(tenant));
     round.risks.addAll(losses.values());
@@ -258,9 +266,10 @@ public final class SizeLimits<T> {
       ranked
           .nextThinning()
           .filter(Duration::isPositive)
-          .ifPresent(age ->
-              thinnings.add(
-                  new EarlyThinning(lifetime.signal(), unit.tenant(), unit.position(), age)));
+          .ifPresent(age -> {
+            thinnings.add(new EarlyThinning(lifetime.signal(), unit.tenant(), unit.position(), age));
+            guard.drops().add(lifetime.signal(), unit.tenant(), 0, reason.setting(), now);
+          });
       return unit.sizeBytes();
     }
 

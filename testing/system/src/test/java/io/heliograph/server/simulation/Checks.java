@@ -141,6 +141,11 @@ final class Checks {
         world.now(),
         item.value,
         contents.warnings());
+    Invariant.LOSS_REPORTED.require(
+        contents.warnings().stream().anyMatch(text -> text.matches(".*(size limit|[Rr]etention rules).*")),
+        "a size limit took %s, but the response does not say so: %s",
+        item,
+        contents.warnings());
     return true;
   }
 

@@ -2,6 +2,8 @@ package io.heliograph.storage.engine.stripe;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.storage.RetentionGuard;
 import com.google.common.collect.Maps;
 import com.google.common.math.LongMath;
 import io.heliograph.base.time.UnixNanos;
@@ -121,14 +123,21 @@ public final class ExpiredPartitions {
       isChanged |= includesUnsealed && UnsealedPartitions.dropOld(stripe, lifetime, nowUnixNanos);
     }
     Retention limits = lifetime.configured();
-    boolean fits = cutoffs.isEmpty() && !sizeLimits.isWaiting() && fits(stripes, limits);
+    boolean fits =
+        cutoffs.isEmpty()
+            && !sizeLimits.isWaiting()
+            && !environment.guard().volume().isExceededBy(lifetime.signal())
+            && fits(stripes, limits);
     Map<Candidate, DropReason> excess =
         sizeLimits.select(lifetime, fits ? List.of() : units(stripes), cutoffs);
     cutoffs.clear();
     dropSealed(excess);
     isChanged |=
         includesUnsealed
-            && UnsealedPartitions.enforce(stripes, limits, sizeLimits, environment.guard().disk());
+            && UnsealedPartitions.enforce(stripes, lifetime, sizeLimits, environment.guard());
+    if (isChanged) {
+      environment.guard().drops().save();
+    }
     return isChanged || !excess.isEmpty();
   }
 
@@ -214,11 +223,23 @@ public final class ExpiredPartitions {
         status.lastReceivedUnixNanos(),
         status.sizeBytes(),
         status.ageNanos(),
-        status.rows() == 0 ? StoredUnit.State.EMPTY : withRows);
+        status.rows() == 0 ? StoredUnit.State.EMPTY : withRows,
+ partition.reader().isEvicted());
   }
 
   /** The inventory is written once for all: a lowered limit can drop thousands. */
   private void dropSealed(Map<Candidate, DropReason> dropped) {
+    if (dropped.isEmpty()) {
+      return;
+    }
+    dropped.forEach((candidate, reason) -> {
+      if (reason != DropReason.AGE) {
+        PartitionState state = candidate.sealed().manifest().state();
+        candidate.stripe.droppingForSize(
+            reason, horizon(state.maxTimeUnixNanos(), state.frames().maxUnixNanos()));
+      }
+    });
+    environment.guard().drops().save();
     environment
         .inventory()
         .forget(dropped.keySet().stream().map(each -> each.sealed().reader().directory()).toList());
@@ -232,15 +253,20 @@ public final class ExpiredPartitions {
     report(reason, stripe, reader, reader.state().rows(), partition.manifest().sizeBytes());
   }
 
+  /**
+   * The event time up to which dropped rows are missing. One row with a wrong time in the future
+   * must not mark the present. If thinning has left no row, the receive time stands in.
+   */
+  static long horizon(long lastUnixNanos, long receivedUnixNanos) {
+    return lastUnixNanos > 0
+        ? RetentionGuard.limit(lastUnixNanos, receivedUnixNanos)
+        : receivedUnixNanos;
+  }
+
   /** Reports that rows of a partition were dropped. */
   static void report(
       DropReason reason, Stripe<?> stripe, PartitionReader partition, long rows, long bytes) {
     PartitionFrames frames = partition.state().frames();
-    if (reason != DropReason.AGE) {
-      // A partition that keeps its newest pages has no known boundary, so its start is used.
-      stripe.droppedForSize(
-          rows < partition.state().rows() ? frames.minUnixNanos() : frames.maxUnixNanos());
-    }
     LOG.atInfo()
         .addKeyValue("store", stripe.signal())
         .addKeyValue("tenant", stripe.tenant())

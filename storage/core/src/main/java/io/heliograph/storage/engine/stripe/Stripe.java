@@ -1,5 +1,8 @@
 package io.heliograph.storage.engine.stripe;
 
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.storage.lifetime.DropReason;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.Intervals;
@@ -651,8 +654,15 @@ public final class Stripe<R extends StripeRows> {
         Math.min(partition.maxTimeUnixNanos(), within.lastUnixNanos()));
   }
 
-  void droppedForSize(long lastUnixNanos) {
-    setup.changes().droppedForSize(tenant, lastUnixNanos);
+  /** Ends the live partition, if any, after the last applied frame. */
+  void endLivePartition() {
+    endPartitionIfAny(applied);
+  }
+
+  /** Records that a size limit is about to drop rows up to an event time. */
+  void droppingForSize(DropReason reason, long lastUnixNanos) {
+    RetentionGuard guard = environment.guard();
+    guard.drops().add(signal(), tenant, lastUnixNanos, reason.setting(), guard.trustedUnixNanos());
   }
 
   private void removed(long firstUnixNanos, long lastUnixNanos) {

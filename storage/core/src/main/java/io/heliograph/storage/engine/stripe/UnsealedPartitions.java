@@ -4,6 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.heliograph.storage.partition.LivePartition;
+import java.util.Collections;
+import io.heliograph.storage.VolumeShares;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.index.PageAddress;
@@ -20,7 +24,7 @@ import java.util.Map;
 
 /**
  * Applies retention to open partitions, and to those that could not be sealed. They normally end
- * long before they reach a limit; this class handles lowered limits and full disks. Confined to the
+ * long before they reach a limit; this class handles lowered limits, small volumes and full disks. Confined to the
  * consumer thread, while the lanes are idle.
  */
 final class UnsealedPartitions {
@@ -38,29 +42,44 @@ final class UnsealedPartitions {
 
   /**
    * Drops the oldest pages of the partitions that exceed a size limit even without any sealed
-   * partition.
+   * partition, and ends those that are too large for the volume.
    *
    * @return whether anything was dropped
    */
   static boolean enforce(
       Collection<? extends Stripe<?>> stripes,
-      Retention retention,
-      SizeLimits<?> limits,
-      DiskSpace disk) {
+      Lifetime lifetime, SizeLimits<?> limits, RetentionGuard guard) {
+    Retention retention = lifetime.configured();
+    VolumeShares volume = guard.volume();
+    DiskSpace disk = guard.disk();
     boolean isChanged = false;
     Map<String, List<Stripe<?>>> byTenant = new LinkedHashMap<>();
     for (Stripe<?> stripe : stripes) {
       byTenant.computeIfAbsent(stripe.tenant(), _ -> new ArrayList<>()).add(stripe);
     }
     for (Map.Entry<String, List<Stripe<?>>> tenant : byTenant.entrySet()) {
-      long limitBytes = retention.sizeBytesOf(tenant.getKey());
+      List<Stripe<?>> own = tenant.getValue();
       isChanged |=
           !limits.isWaiting(tenant.getKey())
-              && shrink(tenant.getValue(), limitBytes, DropReason.TENANT_SIZE, disk);
+              && (shrink(own, retention.sizeBytesOf(tenant.getKey()), DropReason.TENANT_SIZE, disk)
+                  || shrink(own, volume.tenantBytes(lifetime.signal()), DropReason.VOLUME, disk));
     }
-    return (!limits.isWaiting()
-            && shrink(stripes, retention.sizeBytesOfAll(), DropReason.SIZE, disk))
-        || isChanged;
+    isChanged |=
+        !limits.isWaiting() && shrink(stripes, retention.sizeBytesOfAll(), DropReason.SIZE, disk);
+    if (liveBytes(stripes) > volume.openBytes() && !disk.isExhausted()) {
+      Collections.max(byTenant.values(), Comparator.comparingLong(UnsealedPartitions::liveBytes))
+          .forEach(Stripe::endLivePartition);
+    }
+    return isChanged;
+  }
+
+  private static long liveBytes(Collection<? extends Stripe<?>> stripes) {
+    long sizeBytes = 0;
+    for (Stripe<?> stripe : stripes) {
+      LivePartition live = stripe.live();
+      sizeBytes += live == null ? 0 : live.reader().sizeBytes();
+    }
+    return sizeBytes;
   }
 
   static boolean dropOld(Stripe<?> stripe, Lifetime lifetime, long nowUnixNanos) {
@@ -124,6 +143,9 @@ final class UnsealedPartitions {
       drop(stripe, open, reason);
       return;
     }
+    long last = pages.stream().mapToLong(page -> page.summary().maxTimeUnixNanos()).max().orElse(0);
+    stripe.droppingForSize(
+        reason, ExpiredPartitions.horizon(last, stripe.lastReceivedUnixNanos(open)));
     stripe.endPartitionWithout(pages);
     long rows = pages.stream().mapToLong(page -> page.summary().rowCount()).sum();
     ExpiredPartitions.report(reason, stripe, open, rows, bytesOf(pages));
@@ -135,6 +157,12 @@ final class UnsealedPartitions {
 
   private static void drop(Stripe<?> stripe, PartitionReader partition, DropReason reason) {
     long sizeBytes = partition.sizeBytes();
+    if (reason != DropReason.AGE) {
+      // The state lacks the times of the rows that are not committed.
+      long received = stripe.lastReceivedUnixNanos(partition);
+      long last = ExpiredPartitions.horizon(partition.state().maxTimeUnixNanos(), received);
+      stripe.droppingForSize(reason, Math.max(last, received));
+    }
     stripe.dropUnsealed(partition);
     ExpiredPartitions.report(reason, stripe, partition, partition.state().rows(), sizeBytes);
   }
