@@ -1,6 +1,5 @@
 package io.heliograph.metricstore.state;
 
-import java.util.stream.Stream;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.FrameRange;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Merges blocks, applies deletions and drops blocks past retention. Confined to the compaction
@@ -81,7 +81,7 @@ public final class Compactor {
     catalog.mergeLock().lock();
     try {
       if (guard.areWritesRejected() || expired.exceedsVolume()) {
- freeSpace();
+        freeSpace();
       }
       if (!guard.disk().isExhausted()) {
         quarantineCorruptBlocks();

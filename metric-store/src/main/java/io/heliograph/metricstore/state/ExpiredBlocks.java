@@ -1,7 +1,5 @@
 package io.heliograph.metricstore.state;
 
-import static java.util.Objects.requireNonNull;
-
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.block.UnlistedBlocks;
 import io.heliograph.metricstore.compaction.Windows;
@@ -78,10 +76,8 @@ final class ExpiredBlocks {
 
   private Lifetime lifetime() {
     RetentionState state = catalog.log().retention();
-    return new Lifetime(SIGNAL,
-        lowered.enforced(),
-        guard.rules(),
-        tenant -> state.of(tenant).extension());
+    return new Lifetime(
+        SIGNAL, lowered.enforced(), guard.rules(), tenant -> state.of(tenant).extension());
   }
 
   private Predicate<BlockEntry> isOld(long logUnixNanos) {
@@ -144,7 +140,8 @@ final class ExpiredBlocks {
    */
   void dropOverBudget(long window) {
     Predicate<OpenBlock> counts =
-        guard.areWritesRejected() || exceedsVolume() ? _ -> true
+        guard.areWritesRejected() || exceedsVolume()
+            ? _ -> true
             : block -> Windows.of(block.entry().frames().timeUnixNanos()) != window;
     Map<String, Long> due = new HashMap<>();
     List<StoredUnit<OpenBlock>> units = new ArrayList<>();
@@ -255,7 +252,7 @@ final class ExpiredBlocks {
         entry.sizeBytes(),
         thinnedAgeNanos(tenant, start, day),
         isThinning ? StoredUnit.State.THINNING : StoredUnit.State.SEALED,
- block.isEvicted());
+        block.isEvicted());
   }
 
   /**

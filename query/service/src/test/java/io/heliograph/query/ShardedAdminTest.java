@@ -227,7 +227,13 @@ class ShardedAdminTest {
   void range_that_one_shard_has_dropped_for_size_is_marked() {
     long horizon = Telemetry.START_UNIX_NANOS - 10 * MINUTE;
     for (int replica = 0; replica < 2; replica++) {
-      cluster.replica(2, replica).shards().local().logs().sizeDrops().add("logs", TENANT, horizon, "volume", Long.MAX_VALUE);
+      cluster
+          .replica(2, replica)
+          .shards()
+          .local()
+          .logs()
+          .sizeDrops()
+          .add("logs", TENANT, horizon, "volume", Long.MAX_VALUE);
     }
 
     assertThat(histogram(horizon + 1).getStatistics().getComplete()).isTrue();

@@ -1,8 +1,5 @@
 package io.heliograph.server;
 
-import io.heliograph.server.storage.VolumeWatch;
-import io.heliograph.server.storage.VolumeSettings;
-import io.heliograph.storage.lifetime.VolumeLimit;
 import com.google.common.base.Suppliers;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.base.file.DiskSpace;
@@ -47,9 +44,12 @@ import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StorageMetrics;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.ThinningThread;
+import io.heliograph.server.storage.VolumeSettings;
+import io.heliograph.server.storage.VolumeWatch;
 import io.heliograph.server.telemetry.Published;
 import io.heliograph.server.telemetry.SelfTelemetry;
 import io.heliograph.storage.budget.TenantBuckets;
+import io.heliograph.storage.lifetime.VolumeLimit;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;

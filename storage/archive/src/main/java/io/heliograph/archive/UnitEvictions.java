@@ -23,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes units from the local disk once they are archived, and old enough or in excess of the volume.
+ * Removes units from the local disk once they are archived, and old enough or in excess of the
+ * volume.
  *
  * <p>After an eviction, the object may be the only copy of the unit. So it must be safe from
  * garbage collection, and intact: its key must be in the hold that this server has published, and
@@ -75,7 +76,8 @@ final class UnitEvictions {
     List<LocalUnit> archived =
         LocalUnit.all(context).stream()
             .filter(local -> !local.isEvicted())
-            .filter(local -> catalog.object(local).filter(it -> held.contains(it.key())).isPresent())
+            .filter(
+                local -> catalog.object(local).filter(it -> held.contains(it.key())).isPresent())
             .sorted(
                 Comparator.comparing((LocalUnit local) -> !local.unit().isFinal())
                     .thenComparingLong(local -> local.unit().lastUnixNanos()))

@@ -1,9 +1,9 @@
 package io.heliograph.consumer;
 
-import io.heliograph.storage.SizeDrops;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.SizeDrops;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.engine.stripe.StripeRows;

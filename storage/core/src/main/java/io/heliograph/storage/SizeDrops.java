@@ -58,7 +58,8 @@ public final class SizeDrops {
       saved = FORMAT.read(path, SizeDrops::decode).orElse(Map.of());
       saved.forEach((key, drop) -> drops.merge(key, drop, Drop::followedBy));
     } catch (StorageException e) {
-      LOG.warn("cannot read the ranges that size limits dropped; queries omit them: {}", e.toString());
+      LOG.warn(
+          "cannot read the ranges that size limits dropped; queries omit them: {}", e.toString());
     }
   }
 
@@ -91,7 +92,9 @@ public final class SizeDrops {
         .entrySet()
         .removeIf(each ->
             each.getKey().signal.equals(signal)
-                && isExpired.test(each.getKey().tenant, LongMath.saturatedAdd(each.getValue().unixNanos, MINUTE_NANOS)));
+                && isExpired.test(
+                    each.getKey().tenant,
+                    LongMath.saturatedAdd(each.getValue().unixNanos, MINUTE_NANOS)));
   }
 
   /** Names the limits that have dropped data in the last day, but no tenant. Never blocks. */

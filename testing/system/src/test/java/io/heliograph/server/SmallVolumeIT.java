@@ -3,12 +3,12 @@ package io.heliograph.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.heliograph.testkit.otlp.OrderSystem;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.FlushRequest;
 import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.testkit.otlp.OrderSystem;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -70,7 +70,10 @@ class SmallVolumeIT {
   private void sendLogs(ServerClient client) {
     var request = ExportLogsServiceRequest.newBuilder();
     var scope =
-        request.addResourceLogsBuilder().setResource(OrderSystem.resource("flood")).addScopeLogsBuilder();
+        request
+            .addResourceLogsBuilder()
+            .setResource(OrderSystem.resource("flood"))
+            .addScopeLogsBuilder();
     for (int i = 0; i < 64; i++, records++) {
       scope.addLogRecords(LogRecord.newBuilder().setTimeUnixNano(++time).addAttributes(dump()));
     }
@@ -137,7 +140,10 @@ class SmallVolumeIT {
 
   private static String count(ServerClient client, String window) throws Exception {
     return client
-        .get("/loki/loki/api/v1/query?query=sum(count_over_time(%7Bservice_name=%22flood%22%7D%5B" + window + "%5D))")
+        .get(
+            "/loki/loki/api/v1/query?query=sum(count_over_time(%7Bservice_name=%22flood%22%7D%5B"
+                + window
+                + "%5D))")
         .body();
   }
 
@@ -168,7 +174,8 @@ class SmallVolumeIT {
         assertThat(alerts(small)).contains(ALERT);
         assertThat(count(flooding, "1h")).contains(MARK);
         assertThat(count(flooding, "1m")).doesNotContain(MARK);
-        assertThat(call(flooding, "LogService/GetLogHistogram", "{%s}".formatted(range(time - 127))))
+        assertThat(
+                call(flooding, "LogService/GetLogHistogram", "{%s}".formatted(range(time - 127))))
             .contains("\"total\":\"64\"");
         for (String method :
             List.of(

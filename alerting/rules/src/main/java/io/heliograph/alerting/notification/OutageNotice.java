@@ -119,7 +119,12 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
     /** All tenants get the alert, so one that may concern only another tenant is not critical. */
     private String severity() {
       return switch (this) {
-        case RETENTION_CUT_SHORT, CHECK_FAILING, HA_TABLE_FULL, HA_SCRAPE_GAPS, CERTIFICATE_EXPIRING -> "warning";
+        case RETENTION_CUT_SHORT,
+            CHECK_FAILING,
+            HA_TABLE_FULL,
+            HA_SCRAPE_GAPS,
+            CERTIFICATE_EXPIRING ->
+            "warning";
         default -> "critical";
       };
     }

@@ -1,10 +1,5 @@
 package io.heliograph.query.call;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import java.util.function.Predicate;
-import java.util.function.LongSupplier;
-import java.util.Optional;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.log.LogEnds;
@@ -13,13 +8,18 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.ThinnedRange;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

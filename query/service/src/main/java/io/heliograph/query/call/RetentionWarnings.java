@@ -1,7 +1,6 @@
 package io.heliograph.query.call;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.heliograph.api.v1.ReadExportRequest;
 import com.google.protobuf.Message;
 import io.heliograph.api.v1.ClockServiceGrpc;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
@@ -16,12 +15,11 @@ import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.api.v1.ProfileSelection;
 import io.heliograph.api.v1.ProfileServiceGrpc;
+import io.heliograph.api.v1.ReadExportRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,8 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * Warns about the data that size limits have dropped before its retention ended. Only the range of
- * the request counts: an analysis of the last hour stays complete, even if it also looks for a
- * week of history.
+ * the request counts: an analysis of the last hour stays complete, even if it also looks for a week
+ * of history.
  */
 final class RetentionWarnings {
 
@@ -112,6 +110,8 @@ final class RetentionWarnings {
   /** An omitted range means all time. */
   private static boolean omitsRange(Message message) {
     FieldDescriptor field = message.getDescriptorForType().findFieldByName("range");
-    return field != null && message.getField(field) instanceof TimeRange && !message.hasField(field);
+    return field != null
+        && message.getField(field) instanceof TimeRange
+        && !message.hasField(field);
   }
 }

@@ -1,10 +1,10 @@
 package io.heliograph.query.shard;
 
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.profilestore.ProfileStore;
@@ -17,7 +17,6 @@ import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardConnection;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import io.heliograph.query.shard.transport.ShardTraffic;
-import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.tracestore.TraceStore;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -261,7 +260,7 @@ public final class Shards {
 
   /** Warns a call of the data that this server lacks and other shards may have. */
   void reportGaps(Call call) {
- reportHorizons(call.tenant(), call.shards());
+    reportHorizons(call.tenant(), call.shards());
     if (isSingle()) {
       return;
     }

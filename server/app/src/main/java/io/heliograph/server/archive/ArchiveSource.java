@@ -1,6 +1,5 @@
 package io.heliograph.server.archive;
 
-import io.heliograph.server.storage.VolumeSettings;
 import io.heliograph.archive.RestorePoint;
 import io.heliograph.archive.SnapshotDownload;
 import io.heliograph.archive.Timelines;
@@ -24,6 +23,7 @@ import io.heliograph.server.storage.Inventories;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreFiles;
 import io.heliograph.server.storage.StoreReplacement;
+import io.heliograph.server.storage.VolumeSettings;
 import io.heliograph.storage.remote.UnitFormat;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -39,13 +39,18 @@ public enum ConfigKey {
   INGEST_LOG_MAX_SIZE(
       "ingest-log.max-size",
       Kind.SIZE,
-      "auto", "Size of the ingest log (write-ahead log) before backpressure; at least four segments. auto is a tenth of the volume, from 16 MiB to 100 GiB"),
+      "auto",
+      "Size of the ingest log (write-ahead log) before backpressure; at least four segments. auto is a tenth of the volume, from 16 MiB to 100 GiB"),
   INGEST_LOG_MIN_FREE_SPACE(
       "ingest-log.min-free-space",
       Kind.SIZE,
-      "auto", "Free disk space below which exports are rejected; auto is a tenth of the volume, from 16 MiB to 1 GiB"),
+      "auto",
+      "Free disk space below which exports are rejected; auto is a tenth of the volume, from 16 MiB to 1 GiB"),
   INGEST_LOG_SEGMENT_SIZE(
-      "ingest-log.segment-size", Kind.SIZE, "auto", "Size of one ingest log file; auto is a sixteenth of the log, up to 128 MiB"),
+      "ingest-log.segment-size",
+      Kind.SIZE,
+      "auto",
+      "Size of one ingest log file; auto is a sixteenth of the log, up to 128 MiB"),
   INGEST_LOG_COMPRESSION(
       "ingest-log.compression",
       Kind.SWITCH,
@@ -156,7 +161,10 @@ public enum ConfigKey {
   OBJECT_STORE_SECRET_KEY_FILE(
       "object-store.secret-key-file", Kind.TEXT, "", "File with the secret access key"),
   OBJECT_STORE_CACHE_SIZE(
-      "object-store.cache-size", Kind.SIZE, "auto", "Size of the local disk cache for reads; auto is a tenth of the volume, up to half of its free space"),
+      "object-store.cache-size",
+      Kind.SIZE,
+      "auto",
+      "Size of the local disk cache for reads; auto is a tenth of the volume, up to half of its free space"),
   OBJECT_STORE_SNAPSHOT_INTERVAL(
       "object-store.snapshot-interval",
       Kind.DURATION,
@@ -216,7 +224,11 @@ public enum ConfigKey {
       "",
       "Per-tenant override of retention-rules.max-period"),
   TRACES_RETENTION("traces.retention", Kind.DURATION, "7d", "Retention period for traces"),
-  TRACES_MAX_SIZE("traces.max-size", Kind.SIZE, "auto", "Size limit for traces; with auto, only the volume limits them"),
+  TRACES_MAX_SIZE(
+      "traces.max-size",
+      Kind.SIZE,
+      "auto",
+      "Size limit for traces; with auto, only the volume limits them"),
   TRACES_LOCAL_RETENTION(
       "traces.local-retention",
       Kind.DURATION,
@@ -230,7 +242,11 @@ public enum ConfigKey {
   TRACES_TENANT_MAX_SIZE(
       "traces.tenant-max-size", Kind.TENANT_SIZES, "", "Per-tenant size limit for traces"),
   LOGS_RETENTION("logs.retention", Kind.DURATION, "7d", "Retention period for log records"),
-  LOGS_MAX_SIZE("logs.max-size", Kind.SIZE, "auto", "Size limit for log records; with auto, only the volume limits them"),
+  LOGS_MAX_SIZE(
+      "logs.max-size",
+      Kind.SIZE,
+      "auto",
+      "Size limit for log records; with auto, only the volume limits them"),
   LOGS_LOCAL_RETENTION(
       "logs.local-retention",
       Kind.DURATION,
@@ -244,7 +260,8 @@ public enum ConfigKey {
   METRICS_MAX_SIZE(
       "metrics.max-size",
       Kind.SIZE,
-      "auto", "Size limit for data points; with auto, only the volume limits them. The last two hours count only when the disk is full"),
+      "auto",
+      "Size limit for data points; with auto, only the volume limits them. The last two hours count only when the disk is full"),
   METRICS_LOCAL_RETENTION(
       "metrics.local-retention",
       Kind.DURATION,
@@ -294,7 +311,11 @@ public enum ConfigKey {
       "Time without requests from the elected replica before another takes over"),
 
   PROFILES_RETENTION("profiles.retention", Kind.DURATION, "7d", "Retention period for profiles"),
-  PROFILES_MAX_SIZE("profiles.max-size", Kind.SIZE, "auto", "Size limit for profiles; with auto, only the volume limits them"),
+  PROFILES_MAX_SIZE(
+      "profiles.max-size",
+      Kind.SIZE,
+      "auto",
+      "Size limit for profiles; with auto, only the volume limits them"),
   PROFILES_LOCAL_RETENTION(
       "profiles.local-retention",
       Kind.DURATION,

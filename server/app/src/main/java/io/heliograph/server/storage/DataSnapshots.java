@@ -37,7 +37,11 @@ public final class DataSnapshots {
   /** Files that are replaced atomically. They are linked after the stores, so are never older. */
   private static final List<String> PUBLISHED =
       List.of(
-          DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SPAN_HISTORY, SIZE_DROPS, DataDirectory.CLUSTER);
+          DataDirectory.SET_ASIDE,
+          DataDirectory.DETECTION,
+          SPAN_HISTORY,
+          SIZE_DROPS,
+          DataDirectory.CLUSTER);
 
   private static final SnapshotFetcher.Content CONTENT =
       new SnapshotFetcher.Content(

@@ -1,8 +1,6 @@
 package io.heliograph.server.storage;
 
-import io.heliograph.storage.lifetime.VolumeLimit;
 import com.google.common.math.LongMath;
-import java.util.HashMap;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitSource;
@@ -10,15 +8,15 @@ import io.heliograph.base.time.GuardedClock;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.config.SignalKeys;
+import io.heliograph.storage.lifetime.VolumeLimit;
 import io.heliograph.storage.page.ColumnCache;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.LongGaugeBuilder;
 import io.opentelemetry.api.metrics.Meter;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The gauges of free disk space, store sizes, the column cache and the clock. */
 public final class StorageMetrics {
@@ -61,7 +59,8 @@ public final class StorageMetrics {
     return limits;
   }
 
-  public static void register(Meter meter, Settings settings, Storage storage, HostWatch host, VolumeLimit volume) {
+  public static void register(
+      Meter meter, Settings settings, Storage storage, HostWatch host, VolumeLimit volume) {
     DiskSpace disk = host.publishedDisk();
     bytes(meter, "heliograph.disk.free", "Free space of the data directory's file system")
         .buildWithCallback(measurement -> measurement.record(disk.freeBytes()));

@@ -43,7 +43,7 @@ public final class StoreConfigs {
 
   private static FileIngestLogConfig ingestLog(Settings settings) {
     FileIngestLogConfig defaults = FileIngestLogConfig.DEFAULT;
- VolumeSettings volume = VolumeSettings.of(settings);
+    VolumeSettings volume = VolumeSettings.of(settings);
     return checked(() ->
         new FileIngestLogConfig(
             volume.segmentBytes(),

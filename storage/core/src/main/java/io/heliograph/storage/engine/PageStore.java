@@ -3,7 +3,6 @@ package io.heliograph.storage.engine;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.stream.Collectors.toSet;
 
-import io.heliograph.storage.SizeDrops;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.FileLinks;
@@ -18,6 +17,7 @@ import io.heliograph.base.tenant.TenantName;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.SizeDrops;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.change.WrittenTimes;

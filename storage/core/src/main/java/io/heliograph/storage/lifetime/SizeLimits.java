@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * The preferred units are those to thin, or to drop at once if no rule keeps any of their items and
  * thinning cannot help. The fallback units are dropped whole if the limit is still exceeded after
  * the delay. If that would remove kept items, the risk is reported first, and the delay starts with
- * the report. The limits of tenants are applied before that of the whole store, and their shares of the volume last.
+ * the report. The limits of tenants are applied before that of the whole store, and their shares of
+ * the volume last.
  *
  * <p>Example: the retention is 7 days, a rule keeps errors for 90 days, the limit is 100 GB, and
  * the delay is 1 h. Unit A is 30 days old and thinned to 10 GB. B and C are 5 and 2 days old, and
@@ -119,7 +120,9 @@ public final class SizeLimits<T> {
   public Map<T, DropReason> select(
       Lifetime lifetime, List<StoredUnit<T>> units, Map<String, Long> cutoffs) {
     Round round = new Round(lifetime);
-    guard.drops().expire(lifetime.signal(), (tenant, at) -> lifetime.isExpired(tenant, at, round.now));
+    guard
+        .drops()
+        .expire(lifetime.signal(), (tenant, at) -> lifetime.isExpired(tenant, at, round.now));
     shares.values().removeIf(share -> round.now - share.setUnixNanos > LEADER_NANOS);
     losses.values().removeIf(loss -> round.now - loss.dropUnixNanos() > LOSS_REPORT_NANOS);
     List<RankedUnit<T>> all = units.stream().map(unit -> RankedUnit.of(unit, lifetime)).toList();
@@ -267,7 +270,8 @@ public final class SizeLimits<T> {
           .nextThinning()
           .filter(Duration::isPositive)
           .ifPresent(age -> {
-            thinnings.add(new EarlyThinning(lifetime.signal(), unit.tenant(), unit.position(), age));
+            thinnings.add(
+                new EarlyThinning(lifetime.signal(), unit.tenant(), unit.position(), age));
             guard.drops().add(lifetime.signal(), unit.tenant(), 0, reason.setting(), now);
           });
       return unit.sizeBytes();

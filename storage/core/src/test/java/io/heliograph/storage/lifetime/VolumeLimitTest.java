@@ -18,7 +18,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The volume has 101 GB, of which 1 GB must stay free. Without other files, the target is 80 GB. */
+/**
+ * The volume has 101 GB, of which 1 GB must stay free. Without other files, the target is 80 GB.
+ */
 class VolumeLimitTest {
   private static final long GB = 1_000_000_000;
 

@@ -142,7 +142,8 @@ final class Checks {
         item.value,
         contents.warnings());
     Invariant.LOSS_REPORTED.require(
-        contents.warnings().stream().anyMatch(text -> text.matches(".*(size limit|[Rr]etention rules).*")),
+        contents.warnings().stream()
+            .anyMatch(text -> text.matches(".*(size limit|[Rr]etention rules).*")),
         "a size limit took %s, but the response does not say so: %s",
         item,
         contents.warnings());

@@ -2,12 +2,11 @@ package io.heliograph.storage.engine.stripe;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.partition.format.PartitionState;
-import io.heliograph.storage.RetentionGuard;
 import com.google.common.collect.Maps;
 import com.google.common.math.LongMath;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.lifetime.DropReason;
 import io.heliograph.storage.lifetime.Lifetime;
 import io.heliograph.storage.lifetime.LoweredLimits;
@@ -16,6 +15,7 @@ import io.heliograph.storage.lifetime.StoredUnit;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionFrames;
+import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.thinning.ThinningStatus;
 import io.heliograph.storage.view.StripeView;
 import java.time.Duration;
@@ -224,7 +224,7 @@ public final class ExpiredPartitions {
         status.sizeBytes(),
         status.ageNanos(),
         status.rows() == 0 ? StoredUnit.State.EMPTY : withRows,
- partition.reader().isEvicted());
+        partition.reader().isEvicted());
   }
 
   /** The inventory is written once for all: a lowered limit can drop thousands. */

@@ -1,11 +1,9 @@
 package io.heliograph.storage.engine.stripe;
 
-import io.heliograph.base.process.MemoryBudget;
-import io.heliograph.storage.lifetime.DropReason;
-import io.heliograph.storage.RetentionGuard;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.Intervals;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.engine.lane.Lane;
@@ -14,6 +12,7 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.index.UncommittedPage;
+import io.heliograph.storage.lifetime.DropReason;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PageSink;

@@ -4,19 +4,19 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import io.heliograph.storage.partition.LivePartition;
-import java.util.Collections;
-import io.heliograph.storage.VolumeShares;
-import io.heliograph.storage.RetentionGuard;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.VolumeShares;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.lifetime.DropReason;
 import io.heliograph.storage.lifetime.Lifetime;
 import io.heliograph.storage.lifetime.SizeLimits;
+import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +24,8 @@ import java.util.Map;
 
 /**
  * Applies retention to open partitions, and to those that could not be sealed. They normally end
- * long before they reach a limit; this class handles lowered limits, small volumes and full disks. Confined to the
- * consumer thread, while the lanes are idle.
+ * long before they reach a limit; this class handles lowered limits, small volumes and full disks.
+ * Confined to the consumer thread, while the lanes are idle.
  */
 final class UnsealedPartitions {
 
@@ -48,7 +48,9 @@ final class UnsealedPartitions {
    */
   static boolean enforce(
       Collection<? extends Stripe<?>> stripes,
-      Lifetime lifetime, SizeLimits<?> limits, RetentionGuard guard) {
+      Lifetime lifetime,
+      SizeLimits<?> limits,
+      RetentionGuard guard) {
     Retention retention = lifetime.configured();
     VolumeShares volume = guard.volume();
     DiskSpace disk = guard.disk();
