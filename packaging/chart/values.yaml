@@ -65,14 +65,9 @@ restore:
   # object-store.read-only in config instead.
   takeOver: false
 
-# Any other settings of the server, by their full keys or nested. These sizes fit one server's volume. With an
-# object store, the last three include the data stored there. If you send profiles, add profiles.max-size, which is
-# 100GiB by default.
-config:
-  ingest-log.max-size: 10GiB
-  traces.max-size: 25GiB
-  logs.max-size: 25GiB
-  metrics.max-size: 15GiB
+# Any other settings of the server, by their full keys or nested. By default the server fits its local data into
+# the volume. A signal's max-size is an additional limit, which includes the data in an object store.
+config: {}
 
 # Kubernetes rejects a change of these in an upgrade; docs/install.md explains how to grow the volumes.
 persistence:

@@ -19,7 +19,6 @@ test_that "it has the program's version and a bill of materials" has_the_version
 names_known_settings() {
   {
     sed -n 's/^\([a-z.-]*\): .*/\1/p' "$work/heliograph/templates/_settings.tpl"
-    sed -n '/^config:/,/^$/s/^  \([a-z.-]*\): .*/\1/p' "$work/heliograph/values.yaml"
     grep -o 'HELIOGRAPH_[A-Z_]*' "$work/heliograph/templates/_container.tpl"
   } >"$work/settings"
   [ "$(wc -l <"$work/settings")" -ge 20 ] || return 1
@@ -192,15 +191,10 @@ rolls_out_several_servers() {
 }
 test_that "only several servers get a rollout Job, which can be disabled or use another tag" rolls_out_several_servers
 
-nested_settings_replace_defaults() {
-  sed -n '/^config:/,/^$/s/^  \([a-z.-]*\): .*/\1/p' "$work/heliograph/values.yaml" >"$work/defaults"
-  [ -s "$work/defaults" ] || return 1
-  while IFS= read -r setting; do
-    helm template shop "$chart" --show-only templates/config.yaml --set "config.$setting=7GiB" >"$work/sharded" &&
-      has_lines 0 "$setting:" && has_lines 1 ': 7GiB' && has_lines "$(wc -l <"$work/defaults")" 'max-size:' || return 1
-  done <"$work/defaults"
+sets_no_size_limit() {
+  [ -s "$work/default" ] && ! grep max-size "$work/default"
 }
-test_that "a nested setting replaces the chart's default" nested_settings_replace_defaults
+test_that "the size limits are left to the server, which derives them from its volume" sets_no_size_limit
 
 labels_and_pins_all_pods() {
   digest=sha256:$(printf '%064d' 7)

@@ -8,5 +8,4 @@ javaOptions: -XX:TieredStopAtLevel=1
 config:
   warm-up: false
   query: { strong-read-timeout: 100s, timeout: 100s }
-  # Replaces a default of the chart.
   traces: { max-size: 5GiB }

@@ -13,7 +13,6 @@ objectStore:
   secret: heliograph-s3
 config:
   traces.retention: 90d
-  traces.max-size: 30TiB
   metrics.max-series: 2000000
 service: { type: LoadBalancer }
 extraJars: { emptyDir: {} }

@@ -65,17 +65,10 @@ start with .prefix.
 {{- end }}
 {{- end }}
 
-{{/*
-The file heliograph.yaml has those settings and config, which must not name one of them again.
-
-Helm takes "traces.max-size" and "traces: {max-size: ...}" for different keys, and so keeps the default beside
-the user's nested value. The server would reject that. A template cannot tell a default from a user's value, so
-$defaults repeats config of values.yaml.
-*/}}
+{{/* The file heliograph.yaml has those settings and config, which must not name one of them again. */}}
 {{- define "heliograph.config" -}}
 {{- $managed := include "heliograph.settings" . | fromYaml }}
 {{- $variables := list "data-dir" "otlp-grpc-address" "otlp-http-address" "query-address" "cluster.server-name" "cluster.address" "cluster.shard" }}
-{{- $defaults := dict "ingest-log.max-size" "10GiB" "traces.max-size" "25GiB" "logs.max-size" "25GiB" "metrics.max-size" "15GiB" }}
 {{- $config := dict }}
 {{- $nested := dict }}
 {{- range $key, $value := .Values.config }}
@@ -87,7 +80,7 @@ $defaults repeats config of values.yaml.
 {{- if kindIs "invalid" $value }}
 {{- else if not (hasKey $nested $key) }}
 {{- $_ := set $config $key $value }}
-{{- else if ne (toString $value) (get $defaults $key) }}
+{{- else }}
 {{- fail (printf "config: %s is defined twice (expected: either its full key or nested keys)" $key) }}
 {{- end }}
 {{- end }}
