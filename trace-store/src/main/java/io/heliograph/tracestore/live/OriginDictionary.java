@@ -17,8 +17,8 @@ final class OriginDictionary {
   /** One page may get all large entries. Its growing arrays then hold their bytes this often. */
   private static final int COPIES_IN_PAGE = 8;
 
-  /** An array's header, and its places in the tables of origins and services. */
-  private static final int ENTRY_BYTES = 100;
+  /** An entry's places in the tables of origins and services, and its sorting at a flush. */
+  private static final int ENTRY_BYTES = 400;
 
   private final Function<OriginEntry, AttributesView> attributes;
   private BytesDictionary distinct = new BytesDictionary();

@@ -1,6 +1,7 @@
 package io.heliograph.storage.rollup;
 
 import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.process.Workers;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.Charge;
@@ -38,7 +39,7 @@ public final class Rollups {
   private static final Logger LOG = LoggerFactory.getLogger(Rollups.class);
 
   /** Each kind has a limit for its pending summaries, but not all kinds may reach it at once. */
-  private static final long PENDING_BYTES_MAX = 3 * PendingSummaries.BYTES_MAX;
+  private static final long PENDING_BYTES_MAX = 2 * PendingSummaries.BYTES_MAX;
 
   private final Charge pendingMemory = new Charge("summaries");
   private final PageStore<?> store;
@@ -82,7 +83,8 @@ public final class Rollups {
 
   /** A failure must not stop ingestion. The update that reads the page instead reports it. */
   private void summarize(NewPage page) {
-    if (chargePending() >= PENDING_BYTES_MAX) {
+    // Without a summary, the update reads the page, so summaries yield to other uses of memory.
+    if (chargePending() >= Math.min(PENDING_BYTES_MAX, ProcessBudget.MEMORY.freeBytes() / 4)) {
       return;
     }
     try {
