@@ -15,6 +15,7 @@ import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.heliograph.tracestore.red.Steps;
 import io.heliograph.tracestore.span.SpanFields;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -22,6 +23,7 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -144,6 +146,27 @@ class ExtremeSpansTest {
     }
 
     assertThat(pages(Candidates.ALL, page -> page.location().isPresent())).contains(true);
+  }
+
+  @Test
+  void longServiceNames_countAgainstTheMemoryOfAQuery() {
+    for (int i = 1; i <= 10; i++) {
+      store.send(TestSpans.request(i + "s".repeat(100_000), List.of(span(i).build())));
+    }
+    store.tick();
+    Steps steps = new Steps(TimeRange.ALL, 0);
+
+    long reservedBytes =
+        store.read(budget -> {
+          var _ =
+              store
+                  .store()
+                  .red(TenantScope.all(TestStore.TENANT), budget)
+                  .serviceOverview(Optional.empty(), steps);
+          return budget.reservedBytes();
+        });
+
+    assertThat(reservedBytes).isGreaterThan(3 * 10 * 100_000);
   }
 
   @Test

@@ -142,6 +142,9 @@ public sealed interface RedRequest {
     /** Most rollups repeat the same keys, but generated names must not fill the memory. */
     private static final int KNOWN_KEYS_MAX = 50_000;
 
+    private static final int KNOWN_TEXT_BYTES_MAX = 512;
+    private static final long ORIGIN_BYTES = 128;
+
     @Override
     public RedSums read(RedReads reads) {
       RedSums sums = read(reads, Set.of());
@@ -160,9 +163,10 @@ public sealed interface RedRequest {
       Function<RedKey, Optional<RedKey>> select =
           key -> {
             RedKey.Spans spans = (RedKey.Spans) key;
-
-            origins.add(
-                new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()));
+            if (origins.add(
+                new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()))) {
+              reads.reserve(ORIGIN_BYTES + spans.textBytes());
+            }
             return allows(environment, spans.environment())
                 ? groups.apply(withEntries ? spans : spans.withEntry(SpanEntry.BY_KIND))
                 : Optional.empty();
@@ -177,7 +181,7 @@ public sealed interface RedRequest {
                 if (!allows(wanted, name) || !(services.isEmpty() || services.contains(name))) {
                   return Optional.empty();
                 }
-                return known.size() < KNOWN_KEYS_MAX
+                return known.size() < KNOWN_KEYS_MAX && key.textBytes() <= KNOWN_TEXT_BYTES_MAX
                     ? known.computeIfAbsent(key, select)
                     : select.apply(key);
               },

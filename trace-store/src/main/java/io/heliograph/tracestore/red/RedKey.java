@@ -42,6 +42,21 @@ public sealed interface RedKey {
         };
   }
 
+  /** The size of the key's names. */
+  default int textBytes() {
+    return environment().length()
+        + switch (this) {
+          case Spans spans ->
+              spans.namespace.length() + spans.service.length() + spans.name.length();
+          case Calls calls ->
+              (calls.from.isService() ? calls.from : calls.to).namespace().length()
+                  + calls.from.name().length()
+                  + calls.to.name().length()
+                  + calls.peer.name().length()
+                  + calls.detail.length();
+        };
+  }
+
   /** Writes the key as rollups store it. */
   default void encode(ByteOutput out) {
     out.string(environment());

@@ -37,7 +37,7 @@ final class NewPages {
     return Stream.concat(
             page.operations(RowSet.all(page.starts().count())).keys().stream(),
             page.calls().keys().stream())
-        .mapToLong(key -> KEY_BYTES + 2L * RollupKeys.textBytes(key))
+        .mapToLong(key -> KEY_BYTES + 2L * key.textBytes())
         .sum();
   }
 

@@ -272,6 +272,11 @@ public final class RedReads {
     return (start, weight, isError, nanos) -> series.count(start, factor * weight, isError, nanos);
   }
 
+  /** Reserves memory until the query ends. Thread-safe. */
+  public void reserve(long bytes) {
+    reads.budget().reserve(bytes);
+  }
+
   /** The read's warnings and statistics so far, and the times that it covered. */
   public ReadOutcome outcome() {
     return reads

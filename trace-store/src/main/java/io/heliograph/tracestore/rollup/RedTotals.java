@@ -68,7 +68,8 @@ final class RedTotals<G> implements RedSink {
   }
 
   private GroupSeries newGroup(RedKey key) {
-    budget.reserve(GROUP_BYTES + (key instanceof RedKey.Spans spans ? spans.name().length() : 0));
+    // The catalogue copies the names when it merges the results of shards.
+    budget.reserve(GROUP_BYTES + 2L * key.textBytes());
     return new GroupSeries();
   }
 

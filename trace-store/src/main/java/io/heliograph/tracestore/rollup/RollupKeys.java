@@ -68,28 +68,12 @@ final class RollupKeys {
   }
 
   private int add(RedKey key) {
-    int weight = 1 + textBytes(key) / BYTES_PER_KEY;
+    int weight = 1 + key.textBytes() / BYTES_PER_KEY;
     weightByOwner.merge(owner(key), weight, Integer::sum);
     totalWeight += weight;
     numbers.put(key, keys.size());
     keys.add(key);
     return keys.size() - 1;
-  }
-
-  /** The size of a key's names. */
-  static int textBytes(RedKey key) {
-    return key.environment().length() + owner(key).namespace.length() + nameLength(key);
-  }
-
-  private static int nameLength(RedKey key) {
-    return switch (key) {
-      case RedKey.Spans spans -> spans.service().length() + spans.name().length();
-      case RedKey.Calls calls ->
-          calls.from().name().length()
-              + calls.to().name().length()
-              + calls.peer().name().length()
-              + calls.detail().length();
-    };
   }
 
   private static Owner owner(RedKey key) {
