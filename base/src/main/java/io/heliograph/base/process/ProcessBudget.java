@@ -1,12 +1,12 @@
 package io.heliograph.base.process;
 
 /**
- * Divides a server's heap among everything that grows with its processors or tenants. Immutable.
+ * Divides a server's heap and processors among their uses. Immutable.
  *
  * <p>A container without a CPU limit sees all processors of its node, but has only its own memory.
  * Each working thread holds buffers, so the heap limits the {@linkplain #threads threads}, and all
- * pools and query slots are sized from those. Tenants have no shares of their own: each pool below
- * serves all tenants, and its user flushes, waits or omits when the pool is full.
+ * pools and query slots are sized from those. The sizes below are limits within {@link #MEMORY},
+ * and add up to more than it.
  *
  * <p>For example, a container with 2 GiB has a heap of 990 MiB. On 64 processors it has 8 threads
  * per pool, 4 lanes and 16 query slots, and accepts 617 tenants. On 2 processors it has 2 threads,
@@ -55,7 +55,7 @@ public record ProcessBudget(long heapBytes, int processors) {
 
   /**
    * The largest span, log record or data point that is accepted, as OTLP with its resource and
-   * scope. Decoded, it can take 30 times as much, which must fit the memory of one query.
+   * scope. Decoded, it can take 40 times as much, which must fit the memory of one query.
    */
   public int itemBytesMax() {
     return Math.clamp(heapBytes / 128, 1 << 20, 64 << 20);
@@ -197,8 +197,8 @@ public record ProcessBudget(long heapBytes, int processors) {
   }
 
   /**
-   * The memory of all running rules. Each kind of background work has its own pool, because all are
-   * busiest during an outage, and must not fail each other then.
+   * The memory of one tenant's running rules. Each kind of background work has its own part,
+   * because all are busiest during an outage.
    *
    * @param queryBytes {@link #queryBytes}, or the setting that replaces it
    */
@@ -206,7 +206,7 @@ public record ProcessBudget(long heapBytes, int processors) {
     return queryBytes / 4;
   }
 
-  /** The memory of the leader's checks of states and errors together; see {@link #ruleBytes}. */
+  /** The memory of one tenant's check of states or errors; see {@link #ruleBytes}. */
   public long checkBytes(long queryBytes) {
     return queryBytes / 4;
   }

@@ -20,7 +20,10 @@ public enum ConfigKey {
       "Additional names that the query port accepts in the Host header; supports *.DOMAIN and *"),
 
   OTLP_MAX_REQUEST_SIZE(
-      "otlp.max-request-size", Kind.SIZE, "64MiB", "Maximum request size after decompression"),
+      "otlp.max-request-size",
+      Kind.SIZE,
+      "64MiB",
+      "Maximum request size after decompression; at most a twelfth of the heap"),
   OTLP_MAX_IN_FLIGHT_SIZE(
       "otlp.max-in-flight-size",
       Kind.SIZE,
@@ -346,7 +349,7 @@ public enum ConfigKey {
       "query.max-memory",
       Kind.SIZE,
       "auto",
-      "Memory limit for all running queries together; auto is a quarter of the heap"),
+      "Memory limit for all running queries and their responses; auto is half of the heap"),
   QUERY_COLUMN_CACHE_SIZE(
       "query.column-cache-size",
       Kind.SIZE,
