@@ -254,6 +254,7 @@ final class PointIngest implements LogConsumer {
       log.advance(partition, appliedOffset);
       log.retries().checkpointed(partition, checkpointedOffset(partition));
       Instant now = clock.instant();
+      heads.fitVolume(log, partition);
       if (guard.areWritesRejected() && Intervals.isOver(lastRetention, RETENTION_INTERVAL, now)) {
         lastRetention = now;
         heads.enforceRetention(log, partition);
