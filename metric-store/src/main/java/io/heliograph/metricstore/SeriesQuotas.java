@@ -5,7 +5,7 @@ import com.google.common.primitives.Ints;
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.log.LogPosition;
-import io.heliograph.ingestlog.SeriesRoom;
+import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.SeriesBudget;

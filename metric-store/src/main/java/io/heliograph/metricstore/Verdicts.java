@@ -1,7 +1,7 @@
 package io.heliograph.metricstore;
 
 import com.google.common.cache.CacheBuilder;
-import io.heliograph.ingestlog.SeriesVerdict;
+import io.heliograph.base.limit.SeriesVerdict;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.heliograph.receiver;
 
-import io.heliograph.ingestlog.SeriesRoom;
-import io.heliograph.ingestlog.SeriesVerdict;
+import io.heliograph.base.limit.SeriesRoom;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.receiver.routing.SeriesAdmission;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

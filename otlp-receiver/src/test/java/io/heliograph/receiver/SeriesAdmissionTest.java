@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
-import io.heliograph.ingestlog.SeriesVerdict;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.routing.SeriesAdmission;
 import io.opentelemetry.proto.metrics.v1.Gauge;

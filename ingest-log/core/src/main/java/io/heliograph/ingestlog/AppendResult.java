@@ -2,6 +2,7 @@ package io.heliograph.ingestlog;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.base.log.LogPosition;
 import java.time.Duration;
 

@@ -1,6 +1,6 @@
 package io.heliograph.receiver.ingest;
 
-import io.heliograph.ingestlog.SeriesVerdict;
+import io.heliograph.base.limit.SeriesVerdict;
 import java.time.Duration;
 
 /** The outcome of a request. Each protocol maps it to its own response. */

@@ -5,7 +5,7 @@ import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.ingestlog.SeriesVerdict;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.http.HttpExport;
 import io.heliograph.receiver.ingest.DroppedItems;

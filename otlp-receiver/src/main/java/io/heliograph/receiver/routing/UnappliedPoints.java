@@ -4,7 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.SeriesRoom;
+import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.heliograph.ingestlog;
+package io.heliograph.base.limit;
 
 /**
  * The effect of the series limits on the points of an export. The metric store decides it.

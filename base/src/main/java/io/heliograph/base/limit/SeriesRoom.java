@@ -1,4 +1,4 @@
-package io.heliograph.ingestlog;
+package io.heliograph.base.limit;
 
 import java.util.Map;
 
