@@ -1,9 +1,9 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.manifest.SeriesAllowance;

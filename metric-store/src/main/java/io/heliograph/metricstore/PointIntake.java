@@ -1,12 +1,12 @@
 package io.heliograph.metricstore;
 
 import com.google.common.util.concurrent.AtomicLongMap;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.Workers;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.metricstore.compaction.Windows;

@@ -2,9 +2,9 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.base.limit.SeriesVerdict;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.retry.RequestDigests;
 import io.heliograph.storage.Retention;
 import io.heliograph.testkit.fs.FaultFileSystem;

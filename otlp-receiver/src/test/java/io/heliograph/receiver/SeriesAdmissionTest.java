@@ -2,10 +2,10 @@ package io.heliograph.receiver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.routing.SeriesAdmission;
 import io.opentelemetry.proto.metrics.v1.Gauge;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.util.concurrent.AtomicLongMap;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.PointReader;

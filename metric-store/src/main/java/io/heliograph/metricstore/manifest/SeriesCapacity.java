@@ -46,7 +46,7 @@ public record SeriesCapacity(int limit, int ofHeap) {
     return new SeriesCapacity(other, ofHeap);
   }
 
-  /** The exemplars that a block may have. A merge holds about 100 bytes for each. */
+  /** The exemplars that a block may have. A merge holds about 250 bytes for each. */
   public long exemplarsOfBlock() {
     return 4L * ofHeap;
   }

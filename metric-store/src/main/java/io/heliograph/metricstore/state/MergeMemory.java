@@ -10,8 +10,8 @@ record MergeMemory(long bytes) implements AutoCloseable {
   /** The orders of the series and of their parts. */
   private static final int SERIES_BYTES = 48;
 
-  /** The trace IDs and their order, and the encoded index. */
-  private static final int EXEMPLAR_BYTES = 100;
+  /** The index of the source, the trace IDs and their order, and the encoded index. */
+  private static final int EXEMPLAR_BYTES = 250;
 
   /** The buffers of the writer, and of each source. */
   private static final int BLOCK_BYTES = 4 << 20;

@@ -1,13 +1,13 @@
 package io.heliograph.receiver.routing;
 
+import io.heliograph.base.limit.SeriesRoom;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
-import io.heliograph.base.limit.SeriesRoom;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.ingestlog.ShardWriter;
 import java.time.Duration;
 import java.util.Map;

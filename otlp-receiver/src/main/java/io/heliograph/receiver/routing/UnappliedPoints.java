@@ -2,9 +2,9 @@ package io.heliograph.receiver.routing;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.heliograph.query.shard;
 
 import io.grpc.Status;
+import io.heliograph.base.limit.SeriesRoom;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.base.limit.SeriesRoom;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.transport.ShardClient;

@@ -1,8 +1,8 @@
 package io.heliograph.server.shard;
 
-import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.base.limit.SeriesVerdict;
+import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.receiver.routing.SeriesAdmission;
 import io.heliograph.server.storage.Storage;

@@ -1,9 +1,9 @@
 package io.heliograph.server.shard;
 
-import io.heliograph.base.shard.ShardMap;
-import io.heliograph.cluster.Member;
 import io.heliograph.base.limit.SeriesRoom;
 import io.heliograph.base.limit.SeriesVerdict;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.cluster.Member;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.shard.RemoteSeriesLimits;
 import io.heliograph.query.shard.transport.ProbingDirectory;

@@ -1,11 +1,11 @@
 package io.heliograph.server.differential;
 
 import com.google.protobuf.Message;
+import io.heliograph.base.limit.SeriesRoom;
+import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.base.limit.SeriesRoom;
-import io.heliograph.base.limit.SeriesVerdict;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.receiver.routing.SeriesAdmission;
 import io.heliograph.receiver.routing.ShardRouter;
