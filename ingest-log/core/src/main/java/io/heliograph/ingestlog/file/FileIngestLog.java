@@ -224,6 +224,14 @@ public final class FileIngestLog implements IngestLog {
     isShipped = true;
   }
 
+  /**
+   * The frames below this offset may have deleted data. Their segments are closed, and leave the
+   * disk once all consumers have checkpointed them.
+   */
+  public long erasedOffset() {
+    return chain.erasedOffset();
+  }
+
   /** Gives access to the durable frames in their stored form. */
   public Excerpts excerpts() {
     return new Excerpts(chain);

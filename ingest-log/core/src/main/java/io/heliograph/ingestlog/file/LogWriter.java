@@ -64,6 +64,7 @@ final class LogWriter implements Runnable {
   private final FreeSpace freeSpace;
   private final FsyncLatency forceLatency = new FsyncLatency();
   private final DiskHeadroom headroom = new DiskHeadroom();
+  private final ErasureDeadline erasure;
 
   /** Null after a failure, until a new segment has been created. */
   private @Nullable SegmentWriter writer;
@@ -103,6 +104,7 @@ final class LogWriter implements Runnable {
             () -> DiskSpace.usableBytes(store),
             setup.config().freeBytesReserve(),
             setup.nanoTime());
+    this.erasure = new ErasureDeadline(setup.nanoTime(), chain.startOffset() < chain.endOffset());
     this.segment = chain.last();
     this.lastSequence = segment.sequence();
   }
@@ -135,6 +137,10 @@ final class LogWriter implements Runnable {
           write(group);
         } else if (failing && nextAttemptNanos - setup.nanoTime().getAsLong() <= 0) {
           beginSegment();
+        }
+        if (erasure.takeIfDue()) {
+          chain.erase();
+          endSegment();
         }
       }
       finish();
@@ -244,9 +250,14 @@ final class LogWriter implements Runnable {
 
   /** Ends a large segment early: the newest one is never deleted, even when it is checkpointed. */
   private void releaseSegment(long freeDiskBytes) {
-    if (!failing
-        && segment.durablePosition() >= RELEASED_BYTES_MIN
+    if (segment.durablePosition() >= RELEASED_BYTES_MIN
         && freeDiskBytes > -freeSpace.controlBytes()) {
+      endSegment();
+    }
+  }
+
+  private void endSegment() {
+    if (!failing) {
       segment.seal();
       closeWriter();
       beginSegment();
@@ -356,6 +367,7 @@ final class LogWriter implements Runnable {
     group.forEach(append -> kinds.add(append.kind()));
     segment.publish(activeWriter.position(), endOffset, kinds);
     chain.advanceEnd(endOffset, kinds);
+    erasure.written(kinds);
   }
 
   private void complete(List<PendingAppend> group, long firstOffset) {

@@ -1,5 +1,10 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import java.time.Instant;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.LogContents;
@@ -78,6 +83,30 @@ class SegmentReuseTest {
       nanos.incrementAndGet();
       log.truncateBefore(0, log.endOffset(0));
       assertThat(spareCount()).isEqualTo(SpareFiles.KEPT);
+    }
+  }
+
+  @Test
+  void deletion_closesItsSegment_andNoFileOutlastsTheCheckpoints() throws IOException {
+    AtomicLong nanos = new AtomicLong();
+    try (FileIngestLog log =
+        FileIngestLog.open(
+            TestLogs.SMALL_SEGMENTS, fs.path("/log"), 0, new SplittableRandom(1), nanos::get)) {
+      for (int id = 0; id < FRAMES; id++) {
+        TestLogs.append(log, id);
+      }
+      log.truncateBefore(0, FRAMES / 2);
+      assertThat(spareCount()).isPositive();
+
+      var _ = log.append(new IngestFrame(FrameKind.DELETION, "a", 1, 2, new byte[1], 0, 1, null)).join();
+      nanos.set(Duration.ofSeconds(10).toNanos());
+      for (int frame = 0; frame < 2; frame++) {
+        var _ = log.append(TimeFrames.frame(Instant.EPOCH)).join();
+      }
+      log.truncateBefore(0, log.erasedOffset());
+
+      assertThat(log.startOffset(0)).isGreaterThan(FRAMES);
+      assertThat(spareCount()).isZero();
     }
   }
 

@@ -221,6 +221,13 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
     return checkpoint(agent -> targets.end(agent.partition()), deadline);
   }
 
+  /** Requests a checkpoint of each store that has applied the frames below an offset. */
+  void wantCheckpoint(long offset) {
+    agents.stream()
+        .filter(agent -> agent.checkpointedOffset() < offset && agent.appliedOffset() >= offset)
+        .forEach(ConsumerAgent::wantCheckpoint);
+  }
+
   private boolean checkpoint(ToLongFunction<ConsumerAgent> target, long deadline)
       throws InterruptedException {
     while (true) {

@@ -121,6 +121,10 @@ public final class FileWatch implements AutoCloseable {
       var _ = storage.ingestLog().append(TimeFrames.frame(clock.instant())).join();
       var _ = agents.flush(Duration.ofMillis(500));
     }
+    if (!storage.guard().disk().isExhausted()) {
+      // An idle store does not checkpoint by itself, and would keep deleted data in the log.
+      agents.wantCheckpoint(log.erasedOffset());
+    }
     Inventory inventory = storage.inventories().of(DataSnapshots.INGEST_LOG);
     List<Path> segments = inventory.entries().stream().map(Entry::path).sorted().toList();
     if ((++rounds % ROUNDS_PER_LENGTH == 0 || !segments.equals(savedSegments))

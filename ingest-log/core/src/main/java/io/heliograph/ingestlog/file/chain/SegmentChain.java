@@ -49,6 +49,7 @@ public final class SegmentChain {
 
   private final ArrayDeque<Segment> pendingDeletion = new ArrayDeque<>();
 
+  private volatile long erasedOffset;
   private final SpareFiles spares;
   private final Inventory inventory;
 
@@ -172,6 +173,25 @@ public final class SegmentChain {
     }
   }
 
+  /**
+   * Makes sure that no byte written so far outlasts its segment. A spare file keeps its old frames,
+   * and so does the unused end of a reused one. The caller must then begin a new segment.
+   */
+  public void erase() {
+    deletion.lock();
+    try {
+      erasedOffset = endOffset;
+      spares.deleteAll();
+    } finally {
+      deletion.unlock();
+    }
+  }
+
+  /** The end offset at the last {@link #erase}; 0 if there was none. */
+  public long erasedOffset() {
+    return erasedOffset;
+  }
+
   private void markForDeletion(List<Segment> dropped) {
     deletion.lock();
     try {
@@ -191,7 +211,7 @@ public final class SegmentChain {
 
   private void remove(Segment segment) throws IOException {
     Path path = segment.path();
-    boolean isSpare = segment.isReusable() && spares.count() < SpareFiles.MAX && Files.exists(path);
+    boolean isSpare = segment.isReusable() && segment.baseOffset() >= erasedOffset && spares.count() < SpareFiles.MAX && Files.exists(path);
     Path spare = path.resolveSibling(path.getFileName() + SPARE_SUFFIX);
     if (isSpare) {
       Files.move(path, spare, StandardCopyOption.ATOMIC_MOVE);
