@@ -351,7 +351,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await expect.poll(() => other.getByLabel("Title").inputValue()).toBe("Trading");
   });
 
-  test("a deleted dashboard can be restored", async () => {
+  test("a deletion can be undone at once, and its page says who made it", async () => {
     server.documents.put("dashboard", "trading-of-bob-copy", {
       version: 1,
       title: "Trading of Bob (copy)",
@@ -367,8 +367,6 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await other.getByText(/was deleted/).waitFor();
     await other.goto(`${server.url}/dashboards/trading-of-bob-copy`);
     await other.getByText(/Bob deleted it/).waitFor();
-    await button("Restore dashboard", other).click();
-    await heading("Trading of Bob (copy)", other).waitFor();
   });
 
   test("browser-only dashboards move to the server, and are kept until saved", async () => {

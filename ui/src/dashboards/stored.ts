@@ -105,11 +105,17 @@ export async function createDashboard(
   }
 }
 
-export function deleteDashboard(
+/** The server erases the versions, so the result has the content for {@link undoDeletion}. */
+export async function deleteDashboard(http: HttpClient, { key, version }: DocumentVersion) {
+  const { json } = await getDocument(http, key, version);
+  return { ...(await deleteDocument(http, key, version)), json: json as object };
+}
+
+export function undoDeletion(
   http: HttpClient,
-  { key, version }: DocumentVersion,
+  { key, version, json }: Awaited<ReturnType<typeof deleteDashboard>>,
 ): Promise<DocumentVersion> {
-  return deleteDocument(http, key, version);
+  return putDocument(http, key, { ...json, team: undefined }, version);
 }
 
 /** Makes an earlier version the newest again, as it was except for its owner. */

@@ -15,7 +15,7 @@ import { StatusBar } from "../../controls/StatusBar";
 import { useFollowed } from "../../controls/useFollowed";
 import { formatCount } from "../../time/format";
 import { NEW, useDrafts } from "../local/drafts";
-import { deleteDashboard, listDashboards, restoreDashboard } from "../stored";
+import { deleteDashboard, listDashboards, undoDeletion } from "../stored";
 import { DashboardRow } from "./DashboardRow";
 import { FileButton } from "./FileButton";
 import { importFiles } from "./importFiles";
@@ -59,8 +59,7 @@ export function DashboardsPage() {
     onSettled: refresh,
   });
   const undoing = useMutation({
-    mutationFn: ({ key, version }: DocumentVersion) =>
-      restoreDashboard(http, key.name, version - 1, version),
+    mutationFn: (deleted: NonNullable<typeof removing.data>) => undoDeletion(http, deleted),
     onSuccess: () => removing.reset(),
     onSettled: refresh,
   });

@@ -93,13 +93,13 @@ class DocumentApiTest {
                 .getDeleted())
         .isTrue();
     assertThatThrownBy(() -> json(KEY, 0)).hasMessage("NOT_FOUND: no document dashboard/orders");
-    assertThat(json(KEY, 2)).isEqualTo("{}");
+    assertThatThrownBy(() -> json(KEY, 2)).hasMessage("NOT_FOUND: no document dashboard/orders");
     assertThat(
             documents
                 .listDocumentVersions(ListDocumentVersionsRequest.newBuilder().setKey(KEY).build())
                 .getVersionsList())
         .extracting(DocumentInfo::getVersion)
-        .containsExactly(3L, 2L, 1L);
+        .containsExactly(3L);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.file.StorageException;
+import io.heliograph.documentstore.FileCatalogue.Forgotten;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.FileLinks;
@@ -58,6 +60,12 @@ final class DocumentConsumer implements LogConsumer {
 
   /** The number of time frames since the last commit. */
   private long timeFrames;
+
+  /**
+   * Whether any dropped version in a file may have deleted text: after a deletion of telemetry, and
+   * after an erasure that a crash or an error may have interrupted.
+   */
+  private boolean erasesAllDropped = true;
 
   DocumentConsumer(
       Path directory,
@@ -130,6 +138,7 @@ final class DocumentConsumer implements LogConsumer {
       report(frame, position, result);
     } else if (frame.kind() == FrameKind.DELETION) {
       masks.apply(frame, documents);
+      erasesAllDropped = true;
       log.advance(position.partition(), position.offset() + 1);
     } else {
       timeFrames++;
@@ -173,10 +182,14 @@ final class DocumentConsumer implements LogConsumer {
     }
     continueAfterLoss();
     documents.log().advance(partition, appliedOffset);
-    if (nanoTime.getAsLong() - committedNanos >= COMMIT_INTERVAL_NANOS
-        && hasChanges()
-        && !disk.isExhausted()) {
-      commit();
+    if (nanoTime.getAsLong() - committedNanos >= COMMIT_INTERVAL_NANOS && !disk.isExhausted()) {
+      documents.eraseDeleted();
+      if (hasChanges() || documents.hasUncommitted()) {
+        commit();
+      } else if (erasesAllDropped) {
+        committedNanos = nanoTime.getAsLong();
+        eraseDropped(Set.of());
+      }
     }
   }
 
@@ -209,15 +222,33 @@ final class DocumentConsumer implements LogConsumer {
   private void commit() {
     continueAfterLoss();
     Map<Integer, Long> ends = documents.log().ends();
-    if (!ends.equals(committed)) {
+    documents.eraseDeleted();
+    DocumentFiles.Commit added = documents.toCommit();
+    if (!ends.equals(committed) || documents.hasUncommitted()) {
       synchronized (filesLock) {
-        files.commit(documents.toCommit());
+        files.commit(added);
       }
       documents.committed();
       committed = ends;
       timeFrames = 0;
     }
     committedNanos = nanoTime.getAsLong();
+    eraseDropped(Set.copyOf(added.forgotten()));
+  }
+
+  /** Removes the earlier content of purged documents from the files. All must be committed. */
+  private void eraseDropped(Set<Forgotten> purged) {
+    boolean isAll = erasesAllDropped;
+    erasesAllDropped = true;
+    try {
+      synchronized (filesLock) {
+        files.eraseDropped(
+            old -> isAll || purged.contains(new Forgotten(old.tenant(), old.version().key())));
+      }
+      erasesAllDropped = false;
+    } catch (IOException | StorageException e) {
+      log.warn("cannot erase deleted content in {}; retrying in 30 s", directory, e);
+    }
   }
 
   @Override

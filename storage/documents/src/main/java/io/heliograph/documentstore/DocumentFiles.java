@@ -1,5 +1,7 @@
 package io.heliograph.documentstore;
 
+import java.util.function.Predicate;
+import java.nio.file.StandardCopyOption;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileLinks;
@@ -212,13 +214,13 @@ final class DocumentFiles {
     }
   }
 
+  private static FileCatalogue withVersions(FileCatalogue old, List<StoredVersion> versions) {
+    return new FileCatalogue(
+        old.log(), old.rejections(), old.forgotten(), versions.stream().map(Entry::of).toList());
+  }
+
   private static void rewrite(Path path, FileCatalogue old, List<StoredVersion> versions) {
-    FileCatalogue catalogue =
-        new FileCatalogue(
-            old.log(),
-            old.rejections(),
-            old.forgotten(),
-            versions.stream().map(Entry::of).toList());
+    FileCatalogue catalogue = withVersions(old, versions);
     try {
       DurableFiles.writeAtomically(path, FileLayout.encode(catalogue.encode(), versions));
     } catch (IOException | StorageException e) {
@@ -328,6 +330,32 @@ final class DocumentFiles {
       log.warn(
           "reclaiming the space of old document versions failed; the next commit will retry: {}",
           e.getMessage());
+    }
+  }
+
+  /**
+   * Rewrites the files that have dropped versions of some documents. Call it after a commit, so
+   * that the versions that replace them are durable.
+   */
+  void eraseDropped(Predicate<StoredVersion> isErased) throws IOException {
+    for (int i = 0; i < files.size(); i++) {
+      DocumentFile file = files.get(i);
+      if (file.span().first() >= firstMergedCommit
+          && file.versions().stream().anyMatch(it -> it.isDropped() && isErased.test(it))) {
+        Path path = file.path();
+        List<StoredVersion> kept = file.versions().stream().filter(it -> !it.isDropped()).toList();
+        FileCatalogue catalogue = withVersions(DocumentFile.decode(path, catalogue(path)), kept);
+        byte[] encoded = catalogue.encode();
+        // The rename is a step of its own, so that a failure leaves no doubt about the content.
+        Path staged = directory.resolve("erased" + DurableFiles.TEMPORARY_SUFFIX);
+        DurableFiles.writeAtomically(staged, FileLayout.encode(encoded, kept));
+        synchronized (StoredVersion.REWRITING) {
+          Files.move(staged, path, StandardCopyOption.ATOMIC_MOVE);
+          move(path, catalogue, encoded.length, kept);
+        }
+        files.set(i, DocumentFile.of(path, catalogue, kept));
+        DurableFiles.forceDirectory(directory);
+      }
     }
   }
 

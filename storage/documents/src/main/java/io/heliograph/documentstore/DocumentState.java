@@ -1,5 +1,7 @@
 package io.heliograph.documentstore;
 
+import java.util.LinkedHashSet;
+import java.util.Iterator;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.heliograph.base.encoding.CorruptBytesException;
@@ -31,6 +33,10 @@ final class DocumentState {
 
   private final List<StoredVersion> uncommitted = new ArrayList<>();
   private final List<Forgotten> forgotten = new ArrayList<>();
+
+  /** The deletions whose earlier versions may still have their JSON. */
+  private final Set<StoredVersion> deletions = new LinkedHashSet<>();
+
   private long uncommittedBytes;
   private final DocumentFilter filter;
 
@@ -46,6 +52,7 @@ final class DocumentState {
   void load(FileCatalogue file, List<StoredVersion> versions) {
     file.forgotten().forEach(purged -> tenant(purged.tenant()).forget(purged.key()));
     versions.forEach(version -> tenant(version.tenant()).add(version));
+    versions.stream().filter(version -> version.version().isDeleted()).forEach(deletions::add);
     log = file.log();
     file.rejections()
         .forEach((tenant, rejected) -> rejected.forEach(tenant(tenant).rejections()::add));
@@ -107,6 +114,9 @@ final class DocumentState {
 
   private void add(TenantDocuments documents, StoredVersion newVersion) {
     uncommitted.add(newVersion);
+    if (newVersion.version().isDeleted()) {
+      deletions.add(newVersion);
+    }
     uncommittedBytes += newVersion.json().length();
     documents
         .add(newVersion)
@@ -132,14 +142,45 @@ final class DocumentState {
       List<StoredVersion> before = documents.history(key);
       List<StoredVersion> after = before.stream().map(version -> version.filtered(edit)).toList();
       if (!after.equals(before)) {
-        List<StoredVersion> copies = after.stream().map(StoredVersion::copy).toList();
         beforeChange.accept(key);
-        documents.replace(key, copies);
-        forgotten.add(new Forgotten(tenant, key));
-        uncommitted.addAll(copies);
-        uncommittedBytes += copies.stream().mapToLong(version -> version.json().length()).sum();
+        replace(tenant, key, after);
       }
     }
+  }
+
+  private void replace(String tenant, DocumentKey key, List<StoredVersion> versions) {
+    List<StoredVersion> copies = versions.stream().map(StoredVersion::copy).toList();
+    tenant(tenant).replace(key, copies);
+    forgotten.add(new Forgotten(tenant, key));
+    uncommitted.addAll(copies);
+    uncommittedBytes += copies.stream().mapToLong(version -> version.json().length()).sum();
+  }
+
+  /** Replaces the JSON of the versions that are {@linkplain DeletedHistory erased} by now. */
+  void eraseDeleted() {
+    long now = logUnixNanos();
+    for (Iterator<StoredVersion> each = deletions.iterator(); each.hasNext(); ) {
+      StoredVersion deletion = each.next();
+      if (DeletedHistory.erases(deletion.version(), now)) {
+        DocumentKey key = deletion.version().key();
+        List<StoredVersion> before = tenant(deletion.tenant()).history(key);
+        List<StoredVersion> after = new ArrayList<>(before);
+        after.subList(0, DeletedHistory.erasedCount(before, now)).replaceAll(StoredVersion::erased);
+        if (!after.equals(before)) {
+          replace(deletion.tenant(), key, after);
+        }
+        each.remove();
+      }
+    }
+  }
+
+  /** The receive time of the last frame; 0 if there was none. */
+  long logUnixNanos() {
+    return log.followed().unixNanos(0);
+  }
+
+  boolean hasUncommitted() {
+    return !uncommitted.isEmpty();
   }
 
   /** Compressed JSON that is held in memory until the next commit. */

@@ -94,13 +94,17 @@ public final class DocumentStore implements AutoCloseable {
     return history.isEmpty() ? Optional.empty() : Optional.of(history.getLast().version());
   }
 
-  /** The retained versions of a document, newest first. */
+  /** The retained versions of a document, newest first, without those that a deletion has erased. */
   public List<DocumentVersion> versions(String tenant, DocumentKey key) {
-    return history(tenant, key).reversed().stream().map(StoredVersion::version).toList();
+    List<StoredVersion> all = history(tenant, key);
+    return all.subList(DeletedHistory.erasedCount(all, logUnixNanos()), all.size()).reversed().stream()
+        .map(StoredVersion::version)
+        .toList();
   }
 
   /**
-   * A version of a document with its JSON; empty if it is not retained.
+   * A version of a document with its JSON; empty if it is not retained. An erased version has only
+   * its team.
    *
    * @throws io.heliograph.base.file.CorruptFileException if it is corrupt
    */
@@ -124,7 +128,7 @@ public final class DocumentStore implements AutoCloseable {
     return allWithDeleted(tenant).filter(version -> !version.isDeleted());
   }
 
-  /** As {@link #all}, with the tombstones of the deleted documents that can be restored. */
+  /** As {@link #all}, with the tombstones of the deleted documents. */
   public Stream<DocumentVersion> allWithDeleted(String tenant) {
     return consumer.documents().of(tenant).stream()
         .flatMap(TenantDocuments::newest)
@@ -200,7 +204,7 @@ public final class DocumentStore implements AutoCloseable {
 
   /** The receive time of the last frame that the store has applied; 0 if there was none. */
   public long logUnixNanos() {
-    return consumer.documents().log().followed().unixNanos(0);
+    return consumer.documents().logUnixNanos();
   }
 
   /** Subscribes to a tenant's future changes. */

@@ -1,5 +1,6 @@
 package io.heliograph.documentstore;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -81,6 +82,14 @@ public record JsonObject(String title, String folder) {
     } catch (IOException e) {
       throw new UncheckedIOException("reading JSON from memory failed", e);
     }
+  }
+
+  /** An object with only the {@link #team} of another. */
+  static String onlyTeam(String json) {
+    return team(json)
+        .map(JsonStringEncoder.getInstance()::quoteAsString)
+        .map(team -> "{\"team\":\"" + new String(team) + "\"}")
+        .orElse("{}");
   }
 
   private static String location(JsonProcessingException error) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredVersion {
 
+  /** Held while a file is replaced under its own name, until its versions have moved. */
+  static final Object REWRITING = new Object();
+
   private final String tenant;
   private final DocumentVersion version;
   private final @Nullable UUID requestId;
@@ -73,8 +76,10 @@ final class StoredVersion {
         return new Document(version, location.read(version.sizeBytes()));
       } catch (StorageException e) {
         // The file may have been deleted after the JSON moved to another file.
-        if (location.equals(json)) {
-          throw e;
+        synchronized (REWRITING) {
+          if (location.equals(json)) {
+            throw e;
+          }
         }
       }
     }
@@ -98,9 +103,26 @@ final class StoredVersion {
       return this;
     }
     String kept = filter.filter(tenant, document);
-    if (kept.equals(document.json())) {
+    return kept.equals(document.json()) ? this : with(kept);
+  }
+
+  /** A copy in memory that has only the team, or this version if it has no more. */
+  StoredVersion erased() {
+    if (version.sizeBytes() <= "{}".length()) {
       return this;
     }
+    try {
+      String content = read().json();
+      String kept = JsonObject.onlyTeam(content);
+      return kept.equals(content) ? this : with(kept);
+    } catch (CorruptFileException e) {
+      // The owner stays unknown.
+      return with("{\"team\":\"?\"}");
+    }
+  }
+
+  private StoredVersion with(String kept) {
+    JsonObject members = JsonObject.of(kept);
     byte[] bytes = kept.getBytes(UTF_8);
     DocumentVersion resized =
         new DocumentVersion(
@@ -110,8 +132,8 @@ final class StoredVersion {
             version.principal(),
             bytes.length,
             false,
-            version.title(),
-            version.folder());
+            members.title(),
+            members.folder());
     return new StoredVersion(tenant, resized, requestId, StoredJson.of(bytes));
   }
 }

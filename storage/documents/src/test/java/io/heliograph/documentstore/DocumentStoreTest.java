@@ -1,5 +1,13 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.ingestlog.TimeFrames;
+import java.time.Instant;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.HexFormat;
+import java.util.Random;
+import java.io.IOException;
 import static io.heliograph.documentstore.FedStore.TENANT;
 import static io.heliograph.documentstore.FedStore.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,7 +79,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void deleted_document_can_be_restored_from_its_history() {
+  void deleted_document_loses_its_history_and_can_be_created_again() {
     assertThat(fed.delete(KEY, 0)).isEqualTo(new ChangeResult.Unknown());
     assertThat(fed.put(KEY, 3, "{}")).isEqualTo(new ChangeResult.Unknown());
     fed.put(KEY, 0, "{\"a\": 1}");
@@ -79,12 +87,60 @@ class DocumentStoreTest {
     assertThat(made(fed.delete(KEY, 1))).isEqualTo(2);
     assertThat(fed.json(KEY)).isNull();
     assertThat(fed.store.all(TENANT)).isEmpty();
-    assertThat(fed.store.read(TENANT, KEY, 1)).map(Document::json).hasValue("{\"a\": 1}");
+    assertThat(fed.versions(KEY)).containsExactly(2L);
     assertThat(fed.delete(KEY, 2)).isInstanceOf(ChangeResult.Conflict.class);
     assertThat(fed.put(KEY, 1, "{}")).isInstanceOf(ChangeResult.Conflict.class);
 
     assertThat(made(fed.put(KEY, 0, "{\"a\": 1}"))).isEqualTo(3);
-    assertThat(fed.versions(KEY)).containsExactly(3L, 2L, 1L);
+    assertThat(fed.versions(KEY)).containsExactly(3L, 2L);
+  }
+
+  @Test
+  void deletion_erases_the_versions_in_a_file_that_no_commit_merges() throws IOException {
+    fed.put(KEY, 0, "{\"title\": \"swordfish\", \"team\": \"shop\"}");
+    byte[] noise = new byte[200_000];
+    new Random(1).nextBytes(noise);
+    String large = "{\"a\": \"" + HexFormat.of().formatHex(noise) + "\"}";
+    fed.put(dashboard("large"), 0, large);
+    reopen();
+    assertThat(filesHave("swordfish")).isTrue();
+    fed.put(dashboard("small"), 0, "{}");
+    fed.store.consumer().checkpoint(0, 0);
+
+    fed.delete(KEY, 1);
+    fed.store.consumer().checkpoint(0, 0);
+
+    for (int open = 0; open < 2; open++) {
+      assertThat(filesHave("swordfish")).isFalse();
+      assertThat(fed.store.read(TENANT, KEY, 1)).map(Document::json).hasValue("{\"team\":\"shop\"}");
+      assertThat(fed.json(dashboard("large"))).isEqualTo(large);
+      reopen();
+    }
+  }
+
+  private boolean filesHave(String text) throws IOException {
+    for (Path file : DocumentFiles.list(directory, "")) {
+      if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(text)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Test
+  void deleted_silence_keeps_its_versions_for_30_days() {
+    DocumentKey silence = new DocumentKey("alert-silence", "night", "");
+    fed.put(silence, 0, "{\"a\": 1}");
+    fed.delete(silence, 1);
+    reopen();
+    assertThat(fed.versions(silence)).containsExactly(2L, 1L);
+
+    Instant later = Instant.EPOCH.plusNanos(fed.store.logUnixNanos()).plus(Duration.ofDays(30));
+    fed.store.consumer().apply(TimeFrames.frame(later), new LogPosition(0, 2));
+    reopen();
+
+    assertThat(fed.versions(silence)).containsExactly(2L);
+    assertThat(fed.store.read(TENANT, silence, 1)).map(Document::json).hasValue("{}");
   }
 
   @Test
@@ -100,7 +156,7 @@ class DocumentStoreTest {
     for (int open = 0; open < 2; open++) {
       assertThat(fed.change(change, first)).isEqualTo(done);
       assertThat(fed.change(change, rejected)).isEqualTo(conflict);
-      assertThat(fed.versions(KEY)).containsExactly(3L, 2L, 1L);
+      assertThat(fed.versions(KEY)).containsExactly(3L);
       reopen();
     }
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 /** {@code heliograph documents delete DOCUMENT}. */
 @Command(
     name = "delete",
-    description = "Deletes a document; its versions are kept, so it can be restored.")
+    description = "Deletes a document with all its versions.")
 final class DeleteCommand extends ServerCommand {
 
   @Mixin private final DocumentChoice choice = new DocumentChoice();

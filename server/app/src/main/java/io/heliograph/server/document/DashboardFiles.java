@@ -181,7 +181,16 @@ public final class DashboardFiles implements AutoCloseable {
       logProblem(file, "is not a JSON object: " + defect.get());
       return true;
     }
-    return put(key, json, principal(file));
+    return isDeletedSinceChange(key, file) || put(key, json, principal(file));
+  }
+
+  /** A deletion erases the versions that could show whether the file has changed. */
+  private boolean isDeletedSinceChange(DocumentKey key, Path file) throws IOException {
+    long changed = Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS);
+    return documents
+        .newest(Tenants.DEFAULT, key)
+        .filter(newest -> newest.isDeleted() && newest.changedUnixNanos() > changed)
+        .isPresent();
   }
 
   private static String principal(Path file) {
