@@ -1,5 +1,7 @@
 package io.heliograph.detection.detector;
 
+import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Decision;
@@ -379,6 +381,24 @@ public final class Detector {
   public void forget(Predicate<String> names) {
     attribution.forget(names);
     services.remove(names).forEach(service -> close(service, unixSeconds));
+  }
+
+  /**
+   * Removes the baselines of idle error patterns that were deleted.
+   *
+   * @param deleted returns the deleted ones among some patterns
+   */
+  public void forgetErrorPatterns(UnaryOperator<Set<String>> deleted) {
+    List<Monitors> all = services.all().stream().map(one -> one.models().monitors()).toList();
+    Set<String> idle =
+        all.stream()
+            .flatMap(monitors -> monitors.idlePatterns(unixSeconds))
+            .map(Operation::name)
+            .collect(Collectors.toSet());
+    if (!idle.isEmpty()) {
+      Set<String> gone = deleted.apply(idle);
+      all.forEach(monitors -> monitors.removePatterns(gone));
+    }
   }
 
   /** The detection health of each service, the busiest first. */

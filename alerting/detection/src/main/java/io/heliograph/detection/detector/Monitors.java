@@ -1,5 +1,7 @@
 package io.heliograph.detection.detector;
 
+import java.util.stream.Stream;
+import java.util.Set;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.State;
@@ -92,6 +94,21 @@ final class Monitors {
   /** Removes the monitors that have had no data for days. */
   void forget(long unixSeconds) {
     all().removeIf(one -> unixSeconds - one.lastUnixSeconds() > retentionDays(one) * DAY_SECONDS);
+    measure();
+  }
+
+  /** The error patterns that have been idle for a while. */
+  Stream<Operation> idlePatterns(long unixSeconds) {
+    return all().stream()
+        .filter(one -> one.lastUnixSeconds() <= unixSeconds - IDLE_SECONDS)
+        .map(Monitor::operation)
+        .filter(operation -> operation.role() == Operation.Role.ERROR_PATTERN);
+  }
+
+  void removePatterns(Set<String> patterns) {
+    monitors
+        .keySet()
+        .removeIf(one -> one.role() == Operation.Role.ERROR_PATTERN && patterns.contains(one.name()));
     measure();
   }
 

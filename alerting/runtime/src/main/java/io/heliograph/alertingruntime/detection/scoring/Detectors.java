@@ -1,5 +1,9 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import java.util.function.UnaryOperator;
+import java.util.Set;
 import io.heliograph.alertingruntime.detection.decision.Model;
 import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
 import io.heliograph.detection.Decision;
@@ -15,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A tenant's active detector, and the candidate in shadow mode if any. Confined to one thread. */
 public final class Detectors {
+
+  private static final long HOUR_SECONDS = 3_600;
 
   private Detector active;
   private @Nullable Shadow shadow;
@@ -47,6 +53,20 @@ public final class Detectors {
     active.decide(decision);
     if (shadow != null) {
       shadow.decide(decision);
+    }
+  }
+
+  /**
+   * A deletion erases the series of an error pattern, and its text must leave the baselines too.
+   * They are compared with the series once per hour, so a crash or a restore misses no deletion.
+   */
+  void forgetDeleted(long startUnixSeconds, long endUnixSeconds, StoredSteps steps, MemoryBudget memory) {
+    if (startUnixSeconds / HOUR_SECONDS != endUnixSeconds / HOUR_SECONDS) {
+      UnaryOperator<Set<String>> deleted = idle -> steps.withoutSeries(idle, endUnixSeconds, memory);
+      active.forgetErrorPatterns(deleted);
+      if (shadow != null) {
+        shadow.forgetErrorPatterns(deleted);
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
+import java.util.function.UnaryOperator;
+import java.util.Set;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.detection.Decision;
@@ -73,6 +75,10 @@ public final class Shadow {
             found.startUnixSeconds,
             found.closedUnixSeconds));
     return new Shadow(detector.renamed(services), renamed);
+  }
+
+  void forgetErrorPatterns(UnaryOperator<Set<String>> deleted) {
+    detector.forgetErrorPatterns(deleted);
   }
 
   void decide(Decision decision) {

@@ -1,5 +1,11 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.metricstore.span.SpanSeriesFilter;
+import io.heliograph.metricstore.SeriesQuery;
+import java.util.HashSet;
+import java.util.Set;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
@@ -40,6 +46,9 @@ public final class StoredSteps {
   /** Allows five series per operation. */
   private static final int BASELINE_BYTES_PER_SERIES = 2 << 10;
 
+  /** Longer than the baseline of an idle error pattern is kept. */
+  private static final long PATTERN_SECONDS = 17 * 86_400;
+
   private final Metrics metrics;
   private final String tenant;
 
@@ -58,6 +67,24 @@ public final class StoredSteps {
   /** The names of the services of all shards. Throws like {@link #read}. */
   public ServiceNames serviceNames(SearchBudget budget) {
     return new Traces(metrics.shards()).serviceNames(new Call(TenantScope.all(tenant), budget));
+  }
+
+  /** The error patterns that have no recent series; none if the search is incomplete. */
+  public Set<String> withoutSeries(Set<String> patterns, long unixSeconds, MemoryBudget memory) {
+    Filter filter =
+        new Filter.In(
+            Field.attribute(Level.ITEM, SpanSeriesFilter.ERROR_PATTERN),
+            patterns.stream().map(Value::of).toList());
+    long start = Math.max(0, unixSeconds - PATTERN_SECONDS) * NANOS_PER_SECOND;
+    try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
+      Metrics.FirstSeries found =
+          metrics.firstSeries(
+              new Call(TenantScope.all(tenant), budget),
+              new SeriesQuery(filter, start, Long.MAX_VALUE, Integer.MAX_VALUE, false));
+      Set<String> absent = new HashSet<>(found.statistics().complete() ? patterns : Set.of());
+      found.series().forEach(it -> absent.remove(SeriesLabels.of(it).get(SpanSeriesFilter.ERROR_PATTERN)));
+      return absent;
+    }
   }
 
   /** Sets the names of the services in the steps. Call it again whenever one of them changes. */
