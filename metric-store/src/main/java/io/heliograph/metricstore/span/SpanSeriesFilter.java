@@ -73,14 +73,6 @@ public final class SpanSeriesFilter {
     return Filter.and(GENERATED, new Filter.Or(any));
   }
 
-  /** Matches the generated series that count some error patterns of a service. */
-  public static Filter ofErrorPatterns(String service, List<String> patterns) {
-    return Filter.and(
-        GENERATED,
-        in("service", List.of(Value.of(service))),
-        in(ERROR_PATTERN, patterns.stream().<Value>map(Value::of).toList()));
-  }
-
   private static Filter in(String label, List<Value> values) {
     return new Filter.In(Field.attribute(Level.ITEM, label), values);
   }

@@ -1,13 +1,13 @@
 package io.heliograph.documentstore;
 
-import io.heliograph.base.file.StorageException;
-import io.heliograph.documentstore.FileCatalogue.Forgotten;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.documentstore.FileCatalogue.Forgotten;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;

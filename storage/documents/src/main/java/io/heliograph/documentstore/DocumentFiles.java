@@ -1,7 +1,5 @@
 package io.heliograph.documentstore;
 
-import java.util.function.Predicate;
-import java.nio.file.StandardCopyOption;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileLinks;
@@ -16,12 +14,14 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

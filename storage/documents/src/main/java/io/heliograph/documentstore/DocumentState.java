@@ -1,7 +1,5 @@
 package io.heliograph.documentstore;
 
-import java.util.LinkedHashSet;
-import java.util.Iterator;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.heliograph.base.encoding.CorruptBytesException;
@@ -10,6 +8,8 @@ import io.heliograph.documentstore.Rejections.RejectedChange;
 import io.heliograph.documentstore.TenantDocuments.Decision;
 import io.heliograph.ingestlog.IngestFrame;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

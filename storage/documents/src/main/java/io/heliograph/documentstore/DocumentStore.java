@@ -94,10 +94,15 @@ public final class DocumentStore implements AutoCloseable {
     return history.isEmpty() ? Optional.empty() : Optional.of(history.getLast().version());
   }
 
-  /** The retained versions of a document, newest first, without those that a deletion has erased. */
+  /**
+   * The retained versions of a document, newest first, without those that a deletion has erased.
+   */
   public List<DocumentVersion> versions(String tenant, DocumentKey key) {
     List<StoredVersion> all = history(tenant, key);
-    return all.subList(DeletedHistory.erasedCount(all, logUnixNanos()), all.size()).reversed().stream()
+    return all
+        .subList(DeletedHistory.erasedCount(all, logUnixNanos()), all.size())
+        .reversed()
+        .stream()
         .map(StoredVersion::version)
         .toList();
   }

@@ -1,25 +1,25 @@
 package io.heliograph.documentstore;
 
-import io.heliograph.base.log.LogPosition;
-import io.heliograph.ingestlog.TimeFrames;
-import java.time.Instant;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.util.HexFormat;
-import java.util.Random;
-import java.io.IOException;
 import static io.heliograph.documentstore.FedStore.TENANT;
 import static io.heliograph.documentstore.FedStore.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.testkit.AllocatedBytes;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -112,7 +112,9 @@ class DocumentStoreTest {
 
     for (int open = 0; open < 2; open++) {
       assertThat(filesHave("swordfish")).isFalse();
-      assertThat(fed.store.read(TENANT, KEY, 1)).map(Document::json).hasValue("{\"team\":\"shop\"}");
+      assertThat(fed.store.read(TENANT, KEY, 1))
+          .map(Document::json)
+          .hasValue("{\"team\":\"shop\"}");
       assertThat(fed.json(dashboard("large"))).isEqualTo(large);
       reopen();
     }

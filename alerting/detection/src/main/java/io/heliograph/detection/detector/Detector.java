@@ -1,7 +1,5 @@
 package io.heliograph.detection.detector;
 
-import java.util.stream.Collectors;
-import java.util.function.UnaryOperator;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Decision;
@@ -32,6 +30,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

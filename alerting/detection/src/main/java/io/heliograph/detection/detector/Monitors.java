@@ -1,7 +1,5 @@
 package io.heliograph.detection.detector;
 
-import java.util.stream.Stream;
-import java.util.Set;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.State;
@@ -11,6 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +108,8 @@ final class Monitors {
   void removePatterns(Set<String> patterns) {
     monitors
         .keySet()
-        .removeIf(one -> one.role() == Operation.Role.ERROR_PATTERN && patterns.contains(one.name()));
+        .removeIf(
+            one -> one.role() == Operation.Role.ERROR_PATTERN && patterns.contains(one.name()));
     measure();
   }
 

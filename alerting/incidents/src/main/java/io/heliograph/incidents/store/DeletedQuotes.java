@@ -9,12 +9,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
 import io.heliograph.analysis.errors.ErrorDocuments;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.admin.TextCopy;
 import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.rollup.SummaryEntry;
@@ -22,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +42,10 @@ import java.util.stream.Stream;
  * Masking every match of the filter would also hit the server's own words and numbers. So this
  * class first finds the quoted values that the deletion selects, and then replaces those in all
  * values and sentences of the document, also where a sentence has shortened them.
+ *
+ * <p>A deletion selects a value in two ways. The query service looks for the {@linkplain #list
+ * quotes} in the items before it deletes them, and logs those that it finds as {@link TextCopy}. An
+ * incident can outlive its items, so the deletion's own filter is tested against the values too.
  *
  * <p>Example: an incident has the message {@code no account for alice}, and the sentence {@code
  * checkout logged "no account for alice" 40 times}. The log records that contain "alice" are
@@ -67,6 +76,10 @@ public final class DeletedQuotes implements DocumentFilter {
           FUNCTION,
           Set.of());
 
+  private static final Set<String> KINDS =
+      Set.of(Incidents.KIND, DocumentKey.INCIDENT_WORK, ErrorDocuments.STATE);
+
+  private static final String CHANGES = "/changes/";
   private static final String LABELS = "/incident/rule/labels/";
   private static final Map<Signal, String> LANGUAGES =
       Map.of(Signal.TRACES, "traceql", Signal.LOGS, "logql", Signal.METRICS, "promql");
@@ -94,6 +107,7 @@ public final class DeletedQuotes implements DocumentFilter {
 
   private final RowDeletion deletion;
   private final EntryFilter filter;
+  private final Set<String> listed;
 
   /** A string in a document. Its path omits the indexes of arrays. */
   private record Text(ObjectNode parent, String name, String path, String value) {
@@ -130,6 +144,27 @@ public final class DeletedQuotes implements DocumentFilter {
       return path.startsWith(LABELS) || sources().isPresent();
     }
 
+    /** The parts that may have been copied from an item. */
+    Stream<String> quotes() {
+      if (path.startsWith(LABELS) && TextCopy.RULE_LABELS.contains(name)) {
+        return Stream.empty();
+      }
+      if (isValue()) {
+        return Stream.of(value);
+      }
+      if (path.startsWith(CHANGES) && isSentence()) {
+        return Stream.concat(
+            Stream.of(value), STRING.matcher(value).results().map(it -> it.group(2)));
+      }
+      return isSentence() ? QUOTE.matcher(value).results().map(it -> it.group(2)) : Stream.empty();
+    }
+
+    boolean mayQuote(Signal signal, JsonNode root) {
+      return path.startsWith(LABELS)
+          ? isRuleOf(signal, root)
+          : signal != Signal.METRICS && path.endsWith(FUNCTION) == (signal == Signal.PROFILES);
+    }
+
     boolean isSentence() {
       return !isValue()
           && (path.contains("/annotations/")
@@ -141,13 +176,43 @@ public final class DeletedQuotes implements DocumentFilter {
   public DeletedQuotes(RowDeletion deletion) {
     this.deletion = deletion;
     this.filter = new EntryFilter(deletion.filter(), deletion.rules());
+    this.listed = TextCopy.quotesIn(deletion.filter());
+  }
+
+  /** The texts in all versions of a tenant's documents that may have come from a signal. */
+  public static Set<String> list(DocumentStore store, String tenant, Signal signal) {
+    Set<String> quotes = new HashSet<>();
+    for (DocumentKey key :
+        KINDS.stream().flatMap(kind -> store.sharedKeys(tenant, kind)).toList()) {
+      for (DocumentVersion version : store.versions(tenant, key)) {
+        JsonNode root;
+        try {
+          root =
+              JSON.readTree(
+                  store.read(tenant, key, version.version()).map(Document::json).orElse(""));
+        } catch (JsonProcessingException | CorruptFileException e) {
+          // No reader sees its text either.
+          continue;
+        }
+        List<Text> texts = new ArrayList<>();
+        collect(root, "", texts);
+        texts.stream()
+            .filter(text -> text.mayQuote(signal, root))
+            .flatMap(Text::quotes)
+            .filter(quote -> !quote.equals(SliceDeletion.MASK))
+            .forEach(quotes::add);
+      }
+    }
+    return quotes;
+  }
+
+  private static boolean isRuleOf(Signal signal, JsonNode root) {
+    return root.at("/incident/rule/language").asText().equals(LANGUAGES.get(signal));
   }
 
   @Override
   public boolean appliesTo(DocumentKey key) {
-    return key.kind().equals(Incidents.KIND)
-        || key.kind().equals(DocumentKey.INCIDENT_WORK)
-        || key.kind().equals(ErrorDocuments.STATE);
+    return KINDS.contains(key.kind());
   }
 
   @Override
@@ -167,12 +232,13 @@ public final class DeletedQuotes implements DocumentFilter {
     Map<String, SummaryEntry> services = services(root);
     List<Text> texts = new ArrayList<>();
     collect(root, "", texts);
-    boolean isRuleOfSignal =
-        root.at("/incident/rule/language").asText().equals(LANGUAGES.get(deletion.signal()));
+    boolean isRuleOfSignal = isRuleOf(deletion.signal(), root);
     List<String> deleted =
-        texts.stream()
-            .filter(text -> isRuleOfSignal || !text.path.startsWith(LABELS))
-            .flatMap(text -> deletedParts(text, services))
+        Stream.concat(
+                texts.stream().flatMap(this::listedParts),
+                texts.stream()
+                    .filter(text -> isRuleOfSignal || !text.path.startsWith(LABELS))
+                    .flatMap(text -> deletedParts(text, services)))
             .filter(part -> !part.isEmpty() && !part.equals(SliceDeletion.MASK))
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
@@ -214,6 +280,13 @@ public final class DeletedQuotes implements DocumentFilter {
               .withResource(ServiceId.NAMESPACE, identity.path("namespace").asText()));
     }
     return services;
+  }
+
+  /** A user can paste a message anywhere in a comment. */
+  private Stream<String> listedParts(Text text) {
+    return text.path.startsWith(CHANGES) && text.isSentence()
+        ? listed.stream().filter(text.value::contains)
+        : text.quotes().filter(listed::contains);
   }
 
   private Stream<String> deletedParts(Text text, Map<String, SummaryEntry> services) {

@@ -14,9 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code heliograph documents delete DOCUMENT}. */
-@Command(
-    name = "delete",
-    description = "Deletes a document with all its versions.")
+@Command(name = "delete", description = "Deletes a document with all its versions.")
 final class DeleteCommand extends ServerCommand {
 
   @Mixin private final DocumentChoice choice = new DocumentChoice();

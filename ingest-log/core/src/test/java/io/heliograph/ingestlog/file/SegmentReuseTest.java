@@ -1,13 +1,11 @@
 package io.heliograph.ingestlog.file;
 
-import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.ingestlog.FrameKind;
-import io.heliograph.ingestlog.IngestFrame;
-import java.time.Instant;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogContents;
+import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.ingestlog.file.chain.SpareFiles;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.testkit.fs.FileOperation;
@@ -15,6 +13,8 @@ import io.heliograph.testkit.fs.FileOperation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -98,7 +98,9 @@ class SegmentReuseTest {
       log.truncateBefore(0, FRAMES / 2);
       assertThat(spareCount()).isPositive();
 
-      var _ = log.append(new IngestFrame(FrameKind.DELETION, "a", 1, 2, new byte[1], 0, 1, null)).join();
+      var _ =
+          log.append(new IngestFrame(FrameKind.DELETION, "a", 1, 2, new byte[1], 0, 1, null))
+              .join();
       nanos.set(Duration.ofSeconds(10).toNanos());
       for (int frame = 0; frame < 2; frame++) {
         var _ = log.append(TimeFrames.frame(Instant.EPOCH)).join();

@@ -1,6 +1,5 @@
 package io.heliograph.query.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.heliograph.api.v1.DeletionExample;
@@ -20,6 +19,8 @@ import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.ByteText;
 import io.heliograph.wire.Slice;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -33,13 +34,11 @@ final class DeletionExamples {
   /** Describes the rows of a page. Confined to one thread. */
   static IntFunction<DeletionExample> of(RecordPage page) {
     OriginEncoder origins = page.origins();
-    return row -> {
-      Bytes body = page.body(row);
-      return example(
-          page.orderTimes().at(row),
-          service(SeriesParts.resource(origins.resource(page.resourceRow(row)))),
-          text(new AnyValueView().wrap(body.unsafeArray(), 0, body.length())));
-    };
+    return row ->
+        example(
+            page.orderTimes().at(row),
+            service(SeriesParts.resource(origins.resource(page.resourceRow(row)))),
+            text(page.body(row)));
   }
 
   static DeletionExample of(SpanPage page, int row) {
@@ -64,9 +63,21 @@ final class DeletionExamples {
   }
 
   private static String service(OtlpBytes resource) {
-    AttributesView attributes = attributes(resource);
-    int index = attributes.indexOf("service.name".getBytes(UTF_8));
-    return index < 0 ? "" : text(attributes.at(index).value());
+    return values(resource).getOrDefault("service.name", "");
+  }
+
+  /** The attributes of a series or of a resource, by key. */
+  static Map<String, String> values(OtlpBytes message) {
+    AttributesView all = attributes(message);
+    Map<String, String> values = new HashMap<>();
+    for (int i = 0; i < all.size(); i++) {
+      values.putIfAbsent(all.at(i).key().utf8(), text(all.at(i).value()));
+    }
+    return values;
+  }
+
+  static String text(Bytes anyValue) {
+    return text(new AnyValueView().wrap(anyValue.unsafeArray(), 0, anyValue.length()));
   }
 
   /** A Resource has its attributes in the same field as a KeyValueList. */

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
@@ -30,6 +31,7 @@ import java.util.List;
 public final class DeletionRequests {
 
   private final DerivedSeries derived;
+  private final CopyDeletions copies;
   private final RecordDeletions records;
   private final SpanDeletions spans;
   private final PointDeletions points;
@@ -42,17 +44,18 @@ public final class DeletionRequests {
   public DeletionRequests(
       Shards shards, Logs logs, DerivedSeries derived, RowDeletions rows, Budgets budgets) {
     this.derived = derived;
-    ErrorPatternSeries patterns = new ErrorPatternSeries(rows, derived, budgets);
-    this.records = new RecordDeletions(shards, logs, patterns, rows, budgets);
-    this.spans = new SpanDeletions(shards, derived, patterns, rows, budgets);
     this.points = new PointDeletions(shards, rows, budgets);
-    this.profiles = new ProfileDeletions(shards, rows, budgets);
+    this.copies = new CopyDeletions(shards, derived, points, rows, budgets);
+    this.records = new RecordDeletions(shards, logs, copies, rows, budgets);
+    this.spans = new SpanDeletions(shards, derived, copies, rows, budgets);
+    this.profiles = new ProfileDeletions(shards, copies, rows, budgets);
     this.previews = new DeletionPreviews(shards, derived, rows);
   }
 
   Iterable<ShardMethod> shardMethods() {
     return Iterables.concat(
         records.shardMethods(),
+        copies.shardMethods(),
         List.of(spans.delete, points.delete, profiles.delete, derived.exclusiveLabels),
         List.of(previews.records, previews.spans, previews.points, previews.profiles));
   }
@@ -71,7 +74,10 @@ public final class DeletionRequests {
   DeletedSeries dataPoints(
       String tenant, DeleteDataPointsRequest request, ResponseStream<?> responses) {
     ItemSelection selected = selection(request);
-    return points.delete(tenant, selected.filter(), selected.range(), responses::isCancelled);
+    List<String> warnings = copies.delete(tenant, ChangedStore.METRICS, selected).unread();
+    return points
+        .delete(tenant, selected.filter(), selected.range(), responses::isCancelled)
+        .plus(new DeletedSeries(0, warnings));
   }
 
   DeleteProfilesResponse profiles(

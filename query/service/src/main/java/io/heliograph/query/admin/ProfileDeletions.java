@@ -2,6 +2,7 @@ package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.DeleteProfilesResponse;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
@@ -20,10 +21,12 @@ final class ProfileDeletions {
           .mutating();
 
   private final Shards shards;
+  private final CopyDeletions copies;
   private final RowDeletions rows;
   private final Budgets budgets;
 
-  ProfileDeletions(Shards shards, RowDeletions rows, Budgets budgets) {
+  ProfileDeletions(Shards shards, CopyDeletions copies, RowDeletions rows, Budgets budgets) {
+    this.copies = copies;
     this.shards = shards;
     this.rows = rows;
     this.budgets = budgets;
@@ -31,13 +34,14 @@ final class ProfileDeletions {
 
   DeleteProfilesResponse delete(
       String tenant, ItemSelection selected, BooleanSupplier isCancelled) {
-    shards.requireReady();
+    List<String> ofCopies = copies.delete(tenant, ChangedStore.PROFILES, selected).unread();
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       List<DeletedRows> all =
           shards.all(new Call(TenantScope.all(tenant), budget), delete, selected).values();
       return DeleteProfilesResponse.newBuilder()
           .setDeletedCount(all.stream().mapToLong(DeletedRows::count).sum())
           .addAllWarnings(all.stream().flatMap(ofShard -> ofShard.unread().stream()).toList())
+          .addAllWarnings(ofCopies)
           .addAllUnsearchedPlaces(UnsearchedPlaces.ALL)
           .build();
     }

@@ -4,7 +4,7 @@ import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.DeleteLogRecordsResponse;
 import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.filter.LogFilters;
@@ -18,10 +18,8 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.TextRules;
-import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -49,7 +47,7 @@ final class RecordDeletions {
               "logs.delete",
               Selection.class,
               DeletedRows.class,
-              (shard, call, records) -> deleteIn(shard, call, records.withRules()))
+              (_, call, records) -> deleteIn(call, records.withRules()))
           .mutating();
 
   /**
@@ -79,15 +77,15 @@ final class RecordDeletions {
 
   private final Shards shards;
   private final Logs logs;
-  private final ErrorPatternSeries patterns;
+  private final CopyDeletions copies;
   private final RowDeletions rows;
   private final Budgets budgets;
 
   RecordDeletions(
-      Shards shards, Logs logs, ErrorPatternSeries patterns, RowDeletions rows, Budgets budgets) {
+      Shards shards, Logs logs, CopyDeletions copies, RowDeletions rows, Budgets budgets) {
     this.shards = shards;
     this.logs = logs;
-    this.patterns = patterns;
+    this.copies = copies;
     this.rows = rows;
     this.budgets = budgets;
   }
@@ -104,7 +102,7 @@ final class RecordDeletions {
   /** A user who deletes a secret must learn that a search still finds it. */
   private Deleted deleteAndCount(LocalShard shard, Call call, RecordSelection records)
       throws InterruptedException {
-    DeletedRows deleted = deleteIn(shard, call, records);
+    DeletedRows deleted = deleteIn(call, records);
     if (!records.sparesEscaped()) {
       return new Deleted(deleted, 0);
     }
@@ -124,27 +122,17 @@ final class RecordDeletions {
     }
   }
 
-  private DeletedRows deleteIn(LocalShard shard, Call call, RecordSelection requested)
-      throws InterruptedException {
+  private DeletedRows deleteIn(Call call, RecordSelection requested) throws InterruptedException {
     Filter filter = requested.filter();
     rows.checkLogFilter(filter, requested.rules());
     RecordSelection records = requested.forReplicas(rows);
-    CompletableFuture<DeletedSeries> series =
-        patterns.delete(
-            shard.metrics(),
-            call.tenant(),
-            new EntryFilter(filter, records.rules()),
-            records.range());
     BooleanSupplier isCancelled = call.budget()::isAbandoned;
     DeletedRows deleted =
         PendingDeletion.await(
             rows.logRecords(call.tenant(), filter, records.range(), records.rules()), isCancelled);
-    List<String> ofSeries = PendingDeletion.await(series, isCancelled).unread();
     return new DeletedRows(
         deleted.count(),
-        Stream.of(deleted.unread(), ofSeries, records.upgradeWarnings())
-            .flatMap(List::stream)
-            .toList());
+        Stream.of(deleted.unread(), records.upgradeWarnings()).flatMap(List::stream).toList());
   }
 
   /** Runs a request without LogQL, which reads no records and so needs no query slot. */
@@ -165,6 +153,7 @@ final class RecordDeletions {
     shards.requireReady();
     checkShards(allShardsCall, records);
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();
+    response.addAllWarnings(copies.delete(call.tenant(), ChangedStore.LOGS, records).unread());
     for (Deleted deleted : deleteOnShards(allShardsCall, records)) {
       response
           .setDeletedCount(response.getDeletedCount() + deleted.rows.count())

@@ -1,10 +1,12 @@
 package io.heliograph.query.admin;
 
 import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -47,6 +49,14 @@ public interface RowDeletions {
    * derived data.
    */
   default void checkLogFilter(Filter filter, TextRules rules) {}
+
+  /** The texts in the tenant's documents that may have been copied from a signal. */
+  default Set<String> quotes(String tenant, ChangedStore signal) {
+    return Set.of();
+  }
+
+  /** Throws a status if a replica would not erase such quotes. */
+  default void checkQuotes() {}
 
   /** Whether all running servers of this shard have the {@linkplain TextRules#V5 extensions}. */
   default boolean hasExtendedRules() {

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.DeleteSpansResponse;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
@@ -13,7 +14,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 import java.util.Optional;
@@ -39,19 +39,19 @@ final class SpanDeletions {
 
   private final Shards shards;
   private final DerivedSeries derived;
-  private final ErrorPatternSeries patterns;
+  private final CopyDeletions copies;
   private final RowDeletions rows;
   private final Budgets budgets;
 
   SpanDeletions(
       Shards shards,
       DerivedSeries derived,
-      ErrorPatternSeries patterns,
+      CopyDeletions copies,
       RowDeletions rows,
       Budgets budgets) {
     this.shards = shards;
     this.derived = derived;
-    this.patterns = patterns;
+    this.copies = copies;
     this.rows = rows;
     this.budgets = budgets;
   }
@@ -67,6 +67,8 @@ final class SpanDeletions {
       // Without the spans, a retry could not find the names that the search has not reached.
       throw Status.CANCELLED.asRuntimeException();
     }
+    DeletedSeries ofCopies =
+        copies.delete(tenant, ChangedStore.TRACES, new ItemSelection(filter, range));
     List<Deleted> deleted;
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       deleted =
@@ -79,9 +81,10 @@ final class SpanDeletions {
     }
     return DeleteSpansResponse.newBuilder()
         .setDeletedCount(deleted.stream().mapToLong(Deleted::spans).sum())
-        .setMetricSeriesCount(deleted.stream().mapToLong(Deleted::series).sum())
+        .setMetricSeriesCount(ofCopies.count() + deleted.stream().mapToLong(Deleted::series).sum())
         .addAllWarnings(
             deleted.stream().flatMap(shard -> shard.warnings().stream()).distinct().toList())
+        .addAllWarnings(ofCopies.unread())
         .addAllWarnings(Warning.texts(plan.warnings()))
         .addAllUnsearchedPlaces(UnsearchedPlaces.ALL)
         .build();
@@ -97,14 +100,7 @@ final class SpanDeletions {
         request
             .series()
             .map(ofSeries -> rows.dataPoints(call.tenant(), ofSeries, points))
-            .orElseGet(() -> CompletableFuture.completedFuture(new DeletedSeries(0, List.of())))
-            .thenCombine(
-                patterns.delete(
-                    shard.metrics(),
-                    call.tenant(),
-                    new EntryFilter(request.spans()),
-                    request.range()),
-                DeletedSeries::plus);
+            .orElseGet(() -> CompletableFuture.completedFuture(new DeletedSeries(0, List.of())));
     BooleanSupplier isCancelled = call.budget()::isAbandoned;
     DeletedRows spans =
         PendingDeletion.await(

@@ -11,11 +11,10 @@ final class UnsearchedPlaces {
   static final List<String> ALL =
       List.of(
           "the audit log and the server's log have the filters of earlier searches",
-          "saved documents, such as dashboards, searches, rules and notes, keep their text in all retained versions",
-          "incidents and error group alerts keep quoted text that the filter does not name, such as after a deletion by trace ID",
+          "saved documents, such as dashboards, searches, rules and notes, keep their text until they are deleted",
           "firing alerts, anomaly detection baselines and the results of recording rules keep names and labels",
           "the status, reports of high cardinality and the ingest feed keep the names of metrics and targets, and reasons for rejections",
-          "the ingest log and backups have the items until they expire; exports and sent notifications keep them");
+          "dead letters and quarantined files keep the items until you remove them, and Kafka and backups until they expire; exports and sent notifications keep them");
 
   private UnsearchedPlaces() {}
 }

@@ -5,6 +5,8 @@ import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.cluster.Capability;
 import io.heliograph.consumer.RowDeletion;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.incidents.store.DeletedQuotes;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
@@ -14,6 +16,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.TextDeletions;
+import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.TextRules;
@@ -21,6 +24,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -36,7 +40,7 @@ public final class LoggedChanges implements RowDeletions {
   private final Outcomes<DeletedRows> logRecords;
   private final Outcomes<DeletedSeries> dataPoints;
   private final Outcomes<DeletedRows> profiles;
-  private final Outcomes<Boolean> documents;
+  private final DocumentStore documents;
   private final InstantSource clock;
   private final Function<Capability, List<String>> serversWithout;
 
@@ -50,7 +54,7 @@ public final class LoggedChanges implements RowDeletions {
     this.logRecords = storage.logs().consumer().deletions();
     this.dataPoints = storage.metrics().deletions();
     this.profiles = storage.profiles().consumer().deletions();
-    this.documents = storage.documents().deletions().outcomes();
+    this.documents = storage.documents();
     this.clock = clock;
     this.serversWithout = serversWithout;
   }
@@ -76,15 +80,31 @@ public final class LoggedChanges implements RowDeletions {
 
   @Override
   public CompletableFuture<DeletedRows> profiles(String tenant, Filter filter, TimeRange range) {
-    List<String> older = serversWithout.apply(Capability.PROFILES);
+    require(
+        Capability.PROFILES,
+        "cannot delete profiles, because older servers cannot read the request");
+    return delete(tenant, deletion(Signal.PROFILES, filter, range), profiles);
+  }
+
+  @Override
+  public Set<String> quotes(String tenant, ChangedStore signal) {
+    return DeletedQuotes.list(documents, tenant, Signal.valueOf(signal.name()));
+  }
+
+  @Override
+  public void checkQuotes() {
+    require(
+        Capability.ERASED_QUOTES,
+        "cannot delete items that incidents quote, because older servers would keep the quotes");
+  }
+
+  private void require(Capability capability, String otherwise) {
+    List<String> older = serversWithout.apply(capability);
     if (!older.isEmpty()) {
       throw Status.FAILED_PRECONDITION
-          .withDescription(
-              "cannot delete profiles, because older servers cannot read the request; upgrade "
-                  + String.join(", ", older))
+          .withDescription(otherwise + "; upgrade " + String.join(", ", older))
           .asRuntimeException();
     }
-    return delete(tenant, deletion(Signal.PROFILES, filter, range), profiles);
   }
 
   @Override
@@ -106,7 +126,7 @@ public final class LoggedChanges implements RowDeletions {
       String tenant, RowDeletion deletion, Outcomes<T> outcomes) {
     UUID request = UUID.randomUUID();
     CompletableFuture<T> outcome = outcomes.await(request);
-    CompletableFuture<Boolean> masked = documents.await(request);
+    CompletableFuture<Boolean> masked = documents.deletions().outcomes().await(request);
     byte[] payload = deletion.toPayload();
     log.append(
         new IngestFrame(

@@ -58,7 +58,8 @@ public final class LocalLogShipper implements LogShipper {
 
   /**
    * Uploads the durable frames that are not yet shipped. Does nothing if all are time frames and
-   * the last upload was less than a minute ago, unless they keep deleted data on the disk. May be called after the log is closed.
+   * the last upload was less than a minute ago, unless they keep deleted data on the disk. May be
+   * called after the log is closed.
    */
   @Override
   public void ship() throws IOException {

@@ -58,6 +58,17 @@ class ClusterSimulationIT {
   }
 
   @Test
+  void deletion_by_id_erases_the_copies_on_all_shards_and_replicas() {
+    new Simulation(Optional.of(kafka))
+        .run(
+            new ServerOperations.StartReplica(),
+            new Send(ErasureIT.BY_ID, Category.AUDIT, "0s"),
+            new AlertOperations.OpenIncident(ErasureIT.BY_ID),
+            new PassTime("1m"),
+            new RemovalOperations.Delete(ErasureIT.BY_ID));
+  }
+
+  @Test
   void shards_expire_only_data_that_no_rule_keeps() {
     List<Operation> steps = new ArrayList<>();
     for (int batch = 1; batch <= 8; batch++) {

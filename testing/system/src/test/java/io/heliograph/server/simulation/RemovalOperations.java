@@ -14,7 +14,10 @@ final class RemovalOperations {
 
   private RemovalOperations() {}
 
-  /** Deletes a batch's secret from all signals, even if retention has removed its items. */
+  /**
+   * Deletes a batch's secret from all signals, even if retention has removed its items. Every third
+   * batch is selected by its number if its items exist, so the server must find the text itself.
+   */
   record Delete(int batch) implements Operation {
     @Override
     public void apply(World world) {
@@ -22,11 +25,19 @@ final class RemovalOperations {
       if (items.isEmpty()) {
         return;
       }
+      boolean isById =
+          batch % 3 == 2
+              && world.bucket.isAvailable()
+              && items.stream().allMatch(item -> item.state == Item.State.STORED)
+              && world.model.sizeLimited.isEmpty();
       items.forEach(item -> item.state = Item.State.REMOVABLE);
       Batch deleted = items.getFirst().batch;
       Instant now = world.now();
       try {
-        List<String> warnings = delete(world.client(deleted.tenant()), deleted);
+        List<String> warnings =
+            isById
+                ? deleteById(world.client(deleted.tenant()), batch)
+                : delete(world.client(deleted.tenant()), deleted);
         world.model.deletions.putIfAbsent(deleted, Removal.of(now, warnings));
       } catch (StatusRuntimeException e) {
         // Evicted data cannot be rewritten during an outage.
@@ -44,6 +55,19 @@ final class RemovalOperations {
               delete(client, "Spans", "spans", containing("exception.message", secret)),
               delete(client, "DataPoints", "data_points", containing("password", secret)),
               delete(client, "Profiles", "profiles", containing("password", secret)))
+          .flatMap(response -> Client.warnings(response).stream())
+          .toList();
+    }
+
+    private static List<String> deleteById(Client client, int batch) {
+      String filter =
+          "filter {condition {attribute: 'batch' comparison: COMPARISON_EQUAL value {string_value: '%d'}}}"
+              .formatted(batch);
+      return Stream.of(
+              delete(client, "LogRecords", "log_records", filter),
+              delete(client, "Spans", "spans", filter),
+              delete(client, "DataPoints", "data_points", filter),
+              delete(client, "Profiles", "profiles", filter))
           .flatMap(response -> Client.warnings(response).stream())
           .toList();
     }

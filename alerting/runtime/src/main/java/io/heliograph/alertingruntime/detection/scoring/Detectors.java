@@ -1,11 +1,9 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
-import io.heliograph.base.process.MemoryBudget;
-import io.heliograph.alertingruntime.detection.step.StoredSteps;
-import java.util.function.UnaryOperator;
-import java.util.Set;
 import io.heliograph.alertingruntime.detection.decision.Model;
 import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Incident;
@@ -14,7 +12,9 @@ import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.detector.Detector;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A tenant's active detector, and the candidate in shadow mode if any. Confined to one thread. */
@@ -60,9 +60,11 @@ public final class Detectors {
    * A deletion erases the series of an error pattern, and its text must leave the baselines too.
    * They are compared with the series once per hour, so a crash or a restore misses no deletion.
    */
-  void forgetDeleted(long startUnixSeconds, long endUnixSeconds, StoredSteps steps, MemoryBudget memory) {
+  void forgetDeleted(
+      long startUnixSeconds, long endUnixSeconds, StoredSteps steps, MemoryBudget memory) {
     if (startUnixSeconds / HOUR_SECONDS != endUnixSeconds / HOUR_SECONDS) {
-      UnaryOperator<Set<String>> deleted = idle -> steps.withoutSeries(idle, endUnixSeconds, memory);
+      UnaryOperator<Set<String>> deleted =
+          idle -> steps.withoutSeries(idle, endUnixSeconds, memory);
       active.forgetErrorPatterns(deleted);
       if (shadow != null) {
         shadow.forgetErrorPatterns(deleted);

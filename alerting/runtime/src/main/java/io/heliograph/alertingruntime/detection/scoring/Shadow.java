@@ -1,7 +1,5 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
-import java.util.function.UnaryOperator;
-import java.util.Set;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.detection.Decision;
@@ -14,8 +12,10 @@ import io.heliograph.detection.detector.Detector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A candidate in shadow mode: it scores the same steps as the active model, but sends no

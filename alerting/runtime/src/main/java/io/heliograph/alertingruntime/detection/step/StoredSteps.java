@@ -1,22 +1,20 @@
 package io.heliograph.alertingruntime.detection.step;
 
-import io.heliograph.storage.attribute.Level;
 import io.heliograph.base.process.MemoryBudget;
-import io.heliograph.metricstore.span.SpanSeriesFilter;
-import io.heliograph.metricstore.SeriesQuery;
-import java.util.HashSet;
-import java.util.Set;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.detection.Step;
+import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -25,9 +23,11 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -82,7 +82,9 @@ public final class StoredSteps {
               new Call(TenantScope.all(tenant), budget),
               new SeriesQuery(filter, start, Long.MAX_VALUE, Integer.MAX_VALUE, false));
       Set<String> absent = new HashSet<>(found.statistics().complete() ? patterns : Set.of());
-      found.series().forEach(it -> absent.remove(SeriesLabels.of(it).get(SpanSeriesFilter.ERROR_PATTERN)));
+      found
+          .series()
+          .forEach(it -> absent.remove(SeriesLabels.of(it).get(SpanSeriesFilter.ERROR_PATTERN)));
       return absent;
     }
   }

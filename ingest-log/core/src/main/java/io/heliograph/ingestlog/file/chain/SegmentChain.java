@@ -211,7 +211,11 @@ public final class SegmentChain {
 
   private void remove(Segment segment) throws IOException {
     Path path = segment.path();
-    boolean isSpare = segment.isReusable() && segment.baseOffset() >= erasedOffset && spares.count() < SpareFiles.MAX && Files.exists(path);
+    boolean isSpare =
+        segment.isReusable()
+            && segment.baseOffset() >= erasedOffset
+            && spares.count() < SpareFiles.MAX
+            && Files.exists(path);
     Path spare = path.resolveSibling(path.getFileName() + SPARE_SUFFIX);
     if (isSpare) {
       Files.move(path, spare, StandardCopyOption.ATOMIC_MOVE);
