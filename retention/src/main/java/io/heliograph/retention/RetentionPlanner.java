@@ -114,30 +114,6 @@ public final class RetentionPlanner {
     this.listener = listener;
   }
 
-  public RetentionPlanner(
-      RetentionHost host,
-      Shards shards,
-      DocumentStore store,
-      DocumentChanges changes,
-      BooleanSupplier isLeader,
-      Consumer<Decision> listener) {
-    this(
-        host,
-        shards,
-        store,
-        changes,
-        isLeader,
-        listener,
-        RetentionPlanner::rethrow,
-        RetentionPlanner::rethrow);
-  }
-
-  private static void rethrow(String tenant, Optional<RuntimeException> failure) {
-    if (failure.isPresent()) {
-      throw failure.get();
-    }
-  }
-
   public Progress progress() {
     return progress;
   }

@@ -122,17 +122,6 @@ public final class RetentionTasks implements AutoCloseable {
     return tasks;
   }
 
-  public static RetentionTasks start(
-      ServerRetention host,
-      QueryService.Stores stores,
-      DocumentChanges changes,
-      BooleanSupplier isLeader,
-      Audit audit,
-      Meter meter,
-      ServerClock clock) {
-    return start(host, stores, changes, isLeader, audit, new CheckHealth(clock), meter, clock);
-  }
-
   public RetentionPlanner planner() {
     return planner;
   }
