@@ -47,6 +47,7 @@ final class ExtremeExport {
   private final boolean isGrpc;
   private final boolean isCompressed;
   private byte[] body;
+  private boolean hasFinalResponse;
   private long acknowledged;
   private String response = "not sent";
 
@@ -75,8 +76,8 @@ final class ExtremeExport {
         .atMost(RETRY_TIME)
         .untilAsserted(() -> {
           client.requireAlive();
-          boolean isFinal = isGrpc ? call(client, message) : post(client, message);
-          assertThat(isFinal).as("final response to %s", this).isTrue();
+          hasFinalResponse = isGrpc ? call(client, message) : post(client, message);
+          assertThat(hasFinalResponse).as("final response to %s", this).isTrue();
         });
   }
 
@@ -149,9 +150,14 @@ final class ExtremeExport {
     return acknowledged == items;
   }
 
-  /** Checks that exactly the acknowledged items are stored, unchanged. */
+  /**
+   * Checks that exactly the acknowledged items are stored, unchanged. A request without a final
+   * response has already failed the trial, and may be stored or not.
+   */
   void requireIn(ExtremeItems stored) {
-    stored.requireOf(sent, acknowledged, toString());
+    if (hasFinalResponse) {
+      stored.requireOf(sent, acknowledged, toString());
+    }
   }
 
   @Override
