@@ -67,6 +67,8 @@ final class ExtremeItems {
         for (var group : points.getResourceMetricsList()) {
           group.getScopeMetricsList().stream()
               .flatMap(scope -> scope.getMetricsList().stream())
+              // An alert has the labels of its series, and therefore the number of a request.
+              .filter(metric -> !metric.getName().startsWith("ALERTS"))
               .forEach(metric -> add(group.getResource(), points(metric)));
         }
       }
@@ -101,7 +103,7 @@ final class ExtremeItems {
     };
   }
 
-  /** Span metrics and the results of rules belong to no request, and are omitted. */
+  /** Span metrics belong to no request, and are omitted. */
   private Multiset<Long> of(Resource resource) {
     for (KeyValue attribute : resource.getAttributesList()) {
       if (attribute.getKey().equals(ExtremeRequest.NUMBER_KEY)) {

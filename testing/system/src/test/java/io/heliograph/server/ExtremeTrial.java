@@ -244,10 +244,15 @@ final class ExtremeTrial implements AutoCloseable {
     return "logs?limit=1&query=" + ExtremeRequest.NUMBER_KEY + ":request-" + export.number;
   }
 
+  private String profile() {
+    return "pprof?service=%s&start=%d&end=%d"
+        .formatted(ExtremeRequest.SERVICE, UnixNanos.of(start), UnixNanos.of(Instant.now()));
+  }
+
   /** Waits until a strong read of each store succeeds. */
   private void awaitStores(RawClient raw) {
     try (ServerClient client = server.client("idle")) {
-      for (String path : List.of("services", "logs", "metrics", "pprof?service=none")) {
+      for (String path : List.of("services", "logs", "metrics", profile())) {
         await("a strong read of " + path)
             .pollInSameThread()
             .ignoreException(IOException.class)
@@ -314,7 +319,7 @@ final class ExtremeTrial implements AutoCloseable {
                       OtlpValues.hex(ExtremeRequest.spanId(0)));
           case EXPORT_SIGNAL_LOGS -> newestRecord(export);
           case EXPORT_SIGNAL_METRICS -> "metrics";
-          default -> "pprof?service=" + ExtremeRequest.SERVICE;
+          default -> profile();
         };
     phase = path;
     return reads.read(export.tenant, "GET", API + path, "");
