@@ -316,6 +316,7 @@ public final class TenantDetection {
                 detectors.active().limitUses(tenant).stream(), Stream.of(shares.limitUse(tenant)))
             .toList();
     steps.trim(shares.tenants(), sizeBytes);
+    detectors.forgetDeleted(start, endUnixSeconds, steps, memory);
   }
 
   private Anomalies.Step step(long startUnixSeconds) {
