@@ -54,18 +54,27 @@ public final class StateFile {
       ScoredServices services) {}
 
   static void write(Path file, State state) throws IOException {
-    ByteOutput content = new ByteOutput(state.detector.length + 1024);
-    content.u64(state.scoredUnixSeconds);
-    state.entries.encode(content);
-    content.byteString(state.detector);
-    content.byteString(state.shadow);
-    state.services.encode(content);
-    ByteOutput out = new ByteOutput(HEADER_BYTES + content.length());
-    out.u32(MAGIC);
-    out.u32(VERSION);
-    out.u32(content.length());
-    out.u32(Checksum.of(content.array(), 0, content.length()));
-    out.bytes(content);
+    ByteOutput before = new ByteOutput(1024);
+    before.u64(state.scoredUnixSeconds);
+    state.entries.encode(before);
+    ByteOutput after = new ByteOutput(1024);
+    state.services.encode(after);
+    // The detector can be a tenth of the heap, so it is copied once, to a buffer that never grows.
+    int variableBytes =
+        before.length() + state.detector.length + state.shadow.length + after.length();
+    ByteOutput out = new ByteOutput(HEADER_BYTES + variableBytes + 64);
+    out.advance(HEADER_BYTES);
+    out.bytes(before);
+    out.byteString(state.detector);
+    out.byteString(state.shadow);
+    out.bytes(after);
+    int length = out.length() - HEADER_BYTES;
+    ByteOutput header = new ByteOutput(HEADER_BYTES);
+    header.u32(MAGIC);
+    header.u32(VERSION);
+    header.u32(length);
+    header.u32(Checksum.of(out.array(), HEADER_BYTES, length));
+    System.arraycopy(header.array(), 0, out.array(), 0, HEADER_BYTES);
     DurableFiles.writeAtomically(file, ByteBuffer.wrap(out.array(), 0, out.length()));
   }
 
