@@ -46,6 +46,9 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternSearch;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -134,9 +137,15 @@ public final class LogApi implements BindableService {
       remaining -= result.batch().entries().size();
       cursor = result.nextCursor();
       boolean isLast = remaining <= 0 || cursor.isEmpty() || !result.statistics().complete();
+      List<LogBatch> batches = chunks.split(result.batch());
+      for (LogBatch batch : batches.subList(0, batches.size() - 1)) {
+        try (SearchBudget objects = call.budget().branch()) {
+          responses.send(SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(batch, objects)).build());
+        }
+      }
       SearchLogsResponse.Builder response =
           SearchLogsResponse.newBuilder()
-              .setBatch(LogMessages.batch(result.batch(), call.budget()));
+              .setBatch(LogMessages.batch(batches.getLast(), call.budget()));
       if (isLast) {
         if (request.getCursor().isEmpty() && remaining == limit) {
           addInterpretation(request.getQuery(), isKey, response);
