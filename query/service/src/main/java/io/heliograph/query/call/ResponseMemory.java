@@ -4,6 +4,8 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.process.MemoryBudget;
 import io.netty.util.AttributeKey;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +26,13 @@ public final class ResponseMemory {
    */
   static final long COUNTED_BYTES_MIN = 64 << 10;
 
+  /** The value of {@link #heldBytes} after the request has ended. */
+  private static final long ENDED = -1;
+
   private final @Nullable MemoryBudget tenant;
   private final @Nullable ServiceRequestContext request;
-  private long heldBytes;
-  private boolean isWatched;
-  private boolean hasEnded;
+  private final AtomicLong heldBytes = new AtomicLong();
+  private final AtomicBoolean isWatched = new AtomicBoolean();
 
   /**
    * @param request null if the owner always releases the memory itself
@@ -77,25 +81,25 @@ public final class ResponseMemory {
     charge(0);
   }
 
-  private synchronized void resize(long bytes, boolean isAllocated) {
-    long counted = hasEnded || bytes < COUNTED_BYTES_MIN ? 0 : bytes;
-    if (tenant == null || counted == heldBytes) {
+  /** Takes no lock, because event loops call it. */
+  private void resize(long bytes, boolean isAllocated) {
+    long counted = bytes < COUNTED_BYTES_MIN ? 0 : bytes;
+    long seen = heldBytes.get();
+    if (tenant == null || seen == ENDED || seen == counted) {
       return;
     }
-    if (isAllocated || counted < heldBytes) {
-      tenant.charge(TAG, counted - heldBytes);
+    long added = Math.max(0, counted - seen);
+    if (isAllocated) {
+      tenant.charge(TAG, added);
     } else {
-      tenant.reserve(TAG, counted - heldBytes);
+      tenant.reserve(TAG, added);
     }
-    heldBytes = counted;
-    if (request != null && !isWatched) {
-      isWatched = true;
-      var _ = request.log().whenComplete().thenRun(this::end);
+    // If the request has ended meanwhile, it has released all but the added bytes.
+    long before = heldBytes.getAndUpdate(held -> held == ENDED ? ENDED : counted);
+    tenant.release(TAG, before == ENDED ? added : before + added - counted);
+    if (request != null && !isWatched.getAndSet(true)) {
+      MemoryBudget owner = tenant;
+      var _ = request.log().whenComplete().thenRun(() -> owner.release(TAG, heldBytes.getAndSet(ENDED)));
     }
-  }
-
-  private synchronized void end() {
-    hasEnded = true;
-    release();
   }
 }
