@@ -36,6 +36,7 @@ import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.CheckedRequests;
+import io.heliograph.query.call.HorizonInterceptor;
 import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.ReadInterceptor;
 import io.heliograph.query.call.ReadWatermark;
@@ -247,6 +248,7 @@ public final class QueryService implements AutoCloseable {
                 ServerInterceptors.intercept(
                     api,
                     shard.backups,
+                    new HorizonInterceptor(stores.shards()::reportHorizons),
                     new ReadInterceptor(
                         stores.shards().local().traces()::serviceNames,
                         teams::scope,

@@ -99,7 +99,11 @@ public final class ResponseMemory {
     tenant.release(TAG, before == ENDED ? added : before + added - counted);
     if (request != null && !isWatched.getAndSet(true)) {
       MemoryBudget owner = tenant;
-      var _ = request.log().whenComplete().thenRun(() -> owner.release(TAG, heldBytes.getAndSet(ENDED)));
+      var _ =
+          request
+              .log()
+              .whenComplete()
+              .thenRun(() -> owner.release(TAG, heldBytes.getAndSet(ENDED)));
     }
   }
 }

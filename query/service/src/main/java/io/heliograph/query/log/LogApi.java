@@ -18,6 +18,7 @@ import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.api.v1.SearchLogsResponse;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogSearchResult;
@@ -44,10 +45,9 @@ import io.heliograph.query.logql.SampledStatistics;
 import io.heliograph.query.records.LineCondition;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternSearch;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.logindex.result.LogBatch;
-import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -140,7 +140,8 @@ public final class LogApi implements BindableService {
       List<LogBatch> batches = chunks.split(result.batch());
       for (LogBatch batch : batches.subList(0, batches.size() - 1)) {
         try (SearchBudget objects = call.budget().branch()) {
-          responses.send(SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(batch, objects)).build());
+          responses.send(
+              SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(batch, objects)).build());
         }
       }
       SearchLogsResponse.Builder response =

@@ -1,20 +1,20 @@
 package io.heliograph.query.log;
 
 import io.heliograph.base.file.CapacityExceededException;
-import io.heliograph.logindex.result.LogSearchResult;
-import io.heliograph.query.call.MessageMemory;
-import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
+import io.heliograph.query.call.MessageMemory;
+import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Chooses how many records of a search are read at once, and how many go into one message. Their sizes are unknown until they are
- * read, so a chunk that is too large for the free memory is read again with fewer records. Confined
- * to the searching thread.
+ * Chooses how many records of a search are read at once, and how many go into one message. Their
+ * sizes are unknown until they are read, so a chunk that is too large for the free memory is read
+ * again with fewer records. Confined to the searching thread.
  */
 final class SearchChunks {
 
@@ -23,7 +23,9 @@ final class SearchChunks {
   /** Divides the number of records if they did not even fit as bytes. */
   private static final int DIVISOR = 8;
 
-  /** A chunk may take the free memory divided by this. The rest is for decoding its largest record. */
+  /**
+   * A chunk may take the free memory divided by this. The rest is for decoding its largest record.
+   */
   private static final int FREE_PER_CHUNK = 8;
 
   private final SearchBudget budget;
