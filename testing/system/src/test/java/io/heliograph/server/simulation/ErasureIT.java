@@ -2,6 +2,7 @@ package io.heliograph.server.simulation;
 
 import static io.heliograph.server.simulation.Batch.Category.AUDIT;
 import static io.heliograph.server.simulation.Simulation.SINGLE_SERVER;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +16,10 @@ import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.ServerOperations.Disaster;
 import io.heliograph.server.simulation.ServerOperations.Kill;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +121,33 @@ class ErasureIT {
         world ->
             assertThat(world.client().get("/prometheus/api/v1/label/user/values").body())
                 .doesNotContain(SECRET));
+  }
+
+  @Test
+  void deleted_error_pattern_leaves_the_baselines_of_anomaly_detection() {
+    SINGLE_SERVER.run(
+        world -> {
+          world.servers.stop();
+          world.servers.set("detection.enabled", "true");
+          world.start();
+        },
+        new Send(BY_ID, AUDIT, "0s"),
+        new PassTime("10m"),
+        world -> Waits.until("the pattern's baseline", () -> isInBaselines(world)),
+        new Delete(BY_ID),
+        new PassTime("2h"),
+        world -> Waits.until("the erasure of the baseline", () -> !isInBaselines(world)));
+  }
+
+  /** Detection scores on its own thread, and saves its state every five minutes. */
+  private static boolean isInBaselines(World world) {
+    world.runRounds(1);
+    Path file = world.servers.diskOfFront().resolve("detection/default.detector");
+    try {
+      return Files.exists(file) && Files.readString(file, ISO_8859_1).contains(SECRET);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test
