@@ -68,7 +68,7 @@ final class ExtremeItems {
           group.getScopeMetricsList().stream()
               .flatMap(scope -> scope.getMetricsList().stream())
               // An alert has the labels of its series, and therefore the number of a request.
-              .filter(metric -> !metric.getName().startsWith("ALERTS"))
+              .filter(metric -> !metric.getName().matches("ALERTS.*|heliograph_alert_.*"))
               .forEach(metric -> add(group.getResource(), points(metric)));
         }
       }
