@@ -4,7 +4,6 @@ import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.profilestore.ProfileStore;
@@ -272,7 +271,7 @@ public final class Shards {
 
   /** Tells a call the times up to which size limits have dropped this server's data. */
   public void reportHorizons(String tenant, CallShards call) {
-    for (String signal : Signal.labels()) {
+    for (String signal : List.of("traces", "logs", "metrics", "profiles")) {
       long unixNanos = local.logs().sizeDrops().horizonUnixNanos(signal, tenant);
       if (unixNanos != 0) {
         call.add(new CallShards.Horizon(local.number(), signal, unixNanos));
