@@ -88,6 +88,7 @@ final class KeyCatalog {
   private final Cache<ReadableFile, FileKeys> files =
       CacheBuilder.newBuilder()
           .weakKeys()
+          .softValues()
           .concurrencyLevel(1)
           .maximumWeight(CACHE_BYTES_MAX)
           .<ReadableFile, FileKeys>weigher((file, keys) -> keys.sizeBytes())
@@ -97,6 +98,7 @@ final class KeyCatalog {
   private final Cache<Object, Set<TypedKey>> openPages =
       CacheBuilder.newBuilder()
           .weakKeys()
+          .softValues()
           .concurrencyLevel(1)
           .maximumWeight(CACHE_BYTES_MAX)
           .<Object, Set<TypedKey>>weigher((_, keys) -> new FileKeys(new long[0], keys).sizeBytes())
