@@ -84,6 +84,11 @@ public final class OtlpSeriesWriter {
     }
   }
 
+  /** The bytes written so far. */
+  public int size() {
+    return out.size();
+  }
+
   /** Returns the messages of all added series, each as a field with the tag. Call it only once. */
   public byte[] toByteArray() {
     end(true);

@@ -2,6 +2,9 @@ package io.heliograph.query.export;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.ReadExportResponse;
+import io.heliograph.metricstore.series.OtlpSeriesWriter;
+import io.heliograph.metricstore.series.Series;
+import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.profilestore.request.OtlpEncoder;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.wire.OtlpTag;
@@ -21,6 +24,7 @@ final class BatchWriter implements ItemSink {
 
   private final Consumer<ReadExportResponse> batches;
   private final WireWriter out = new WireWriter(2 * BATCH_BYTES);
+  private OtlpSeriesWriter metrics = new OtlpSeriesWriter(OtlpTag.Request.RESOURCE);
   private boolean isOpen;
   private byte[] openResource = {};
   private byte[] openScope = {};
@@ -65,12 +69,14 @@ final class BatchWriter implements ItemSink {
     openScope = scope;
     out.raw(item.array(), item.offset(), item.length());
     written(1, unixNanos, unixNanos);
+    flushIfFull(resource.length + scope.length);
   }
 
-  /** Writes a MetricsData message with some data points. */
-  void points(byte[] metricsData, int count, long firstUnixNanos, long lastUnixNanos) {
-    out.raw(metricsData, 0, metricsData.length);
-    written(count, firstUnixNanos, lastUnixNanos);
+  /** Writes some data points of a series. */
+  void points(Series series, SeriesPoints points) {
+    metrics.add(series, points);
+    written(points.size(), points.timeUnixNanos(0), points.timeUnixNanos(points.size() - 1));
+    flushIfFull(series.resource().length() + series.scope().length());
   }
 
   /** Sends a message with profiles alone, because it has its own dictionary. */
@@ -85,7 +91,14 @@ final class BatchWriter implements ItemSink {
     itemCount += count;
     minUnixNanos = Math.min(minUnixNanos, firstUnixNanos);
     maxUnixNanos = Math.max(maxUnixNanos, lastUnixNanos);
-    if (out.size() >= BATCH_BYTES) {
+  }
+
+  /**
+   * The next batch repeats the resource and the scope. If those have 500 kB, a batch of the usual
+   * size would have one item, and 1 MB of input would become gigabytes.
+   */
+  private void flushIfFull(int originBytes) {
+    if (out.size() + metrics.size() >= Math.max(BATCH_BYTES, 2 * originBytes)) {
       flush();
     }
   }
@@ -103,6 +116,9 @@ final class BatchWriter implements ItemSink {
       return;
     }
     endResource();
+    byte[] points = metrics.toByteArray();
+    metrics = new OtlpSeriesWriter(OtlpTag.Request.RESOURCE);
+    out.raw(points, 0, points.length);
     batches.accept(
         ReadExportResponse.newBuilder()
             .setOtlp(ByteString.copyFrom(out.array(), 0, out.size()))

@@ -9,7 +9,6 @@ import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
-import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.span.SpanShares;
@@ -143,11 +142,7 @@ record PointExport(String selector, TimeRange stored) implements ItemScan {
     int pointsAtOnce = (int) Math.max(1, BatchWriter.BATCH_BYTES / 4 / (1 + pointBytes));
     for (int from = 0; from < points.size(); from += pointsAtOnce) {
       int to = Math.min(points.size(), from + pointsAtOnce);
-      out.points(
-          OtlpSeriesWriter.metricsData(series, points.slice(from, to)),
-          to - from,
-          points.timeUnixNanos(from),
-          points.timeUnixNanos(to - 1));
+      out.points(series, points.slice(from, to));
     }
   }
 }
