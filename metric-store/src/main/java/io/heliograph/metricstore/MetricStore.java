@@ -27,6 +27,7 @@ import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.metricstore.write.SeriesShares;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.SizeDrops;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -225,6 +226,11 @@ public final class MetricStore extends StoredMetrics implements SignalStore, Lim
   @Override
   public long sizeBytes() {
     return statistics().blockBytes();
+  }
+
+  /** The data that size limits have dropped in any store of this server. */
+  public SizeDrops sizeDrops() {
+    return ingest.sizeDrops();
   }
 
   /** The times at which points were added or removed. */

@@ -28,6 +28,7 @@ import io.heliograph.metricstore.write.HeadWriter;
 import io.heliograph.metricstore.write.RetentionDecisions;
 import io.heliograph.storage.Intervals;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.SizeDrops;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -188,9 +189,13 @@ final class PointIngest implements LogConsumer {
     return dispatch.appliedUnixNanos();
   }
 
-  /** Other threads may call only the thread-safe methods of this and the next three parts. */
+  /** Other threads may call only the thread-safe methods of this and the next four parts. */
   AppliedLog log() {
     return log;
+  }
+
+  SizeDrops sizeDrops() {
+    return guard.drops();
   }
 
   Verdicts verdicts() {

@@ -60,9 +60,10 @@ class DocumentResourceTest {
     assertThat(late.body()).contains("was changed by Anné at ");
     assertThat(put(path, "{}", "If-None-Match", "*").statusCode()).isEqualTo(412);
 
+    assertThat(server.get(path + "?version=2").body()).isEqualTo("{}");
     assertThat(delete(path, "If-Match", "\"2\"").statusCode()).isEqualTo(200);
     assertThat(server.get(path).statusCode()).isEqualTo(404);
-    assertThat(server.get(path + "?version=2").body()).isEqualTo("{}");
+    assertThat(server.get(path + "?version=2").statusCode()).isEqualTo(404);
     assertThat(server.get(path + "/versions").body())
         .contains("\"version\":\"3\"", "\"deleted\":true");
   }

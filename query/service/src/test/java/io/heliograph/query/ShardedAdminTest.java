@@ -231,7 +231,7 @@ class ShardedAdminTest {
           .replica(2, replica)
           .shards()
           .local()
-          .logs()
+          .metrics()
           .sizeDrops()
           .add("logs", TENANT, horizon, "volume", Long.MAX_VALUE);
     }

@@ -3,7 +3,6 @@ package io.heliograph.consumer;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.SizeDrops;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.engine.stripe.StripeRows;
@@ -68,11 +67,6 @@ public abstract class PagedSignalStore<R extends StripeRows> implements SignalSt
   /** The event times at which rows were added or removed. */
   public final ChangeTracker changes() {
     return consumer.store().changes();
-  }
-
-  /** The data that size limits have dropped in any store of this server. */
-  public final SizeDrops sizeDrops() {
-    return consumer.store().sizeDrops();
   }
 
   /** The state from which a tenant's thinning decisions are planned. */

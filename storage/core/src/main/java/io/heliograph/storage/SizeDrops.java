@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -76,10 +77,15 @@ public final class SizeDrops {
     drops.merge(new Key(signal, tenant), drop, Drop::followedBy);
   }
 
-  /** The event time up to which a tenant's data may be missing; 0 if none is. Never blocks. */
-  public long horizonUnixNanos(String signal, String tenant) {
-    Drop drop = drops.get(new Key(signal, tenant));
-    return drop == null ? 0 : drop.horizonUnixNanos;
+  /** By signal, the event time up to which a tenant's data may be missing. Never blocks. */
+  public Map<String, Long> horizons(String tenant) {
+    Map<String, Long> horizons = new TreeMap<>();
+    drops.forEach((key, drop) -> {
+      if (key.tenant.equals(tenant) && drop.horizonUnixNanos != 0) {
+        horizons.put(key.signal, drop.horizonUnixNanos);
+      }
+    });
+    return horizons;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,17 +32,16 @@ class SizeDropsTest {
 
     SizeDrops drops = start();
 
-    assertThat(drops.horizonUnixNanos("logs", "shop")).isEqualTo(7);
-    assertThat(drops.horizonUnixNanos("logs", "bank")).isZero();
-    assertThat(drops.horizonUnixNanos("traces", "shop")).isZero();
+    assertThat(drops.horizons("shop")).isEqualTo(Map.of("logs", 7L));
+    assertThat(drops.horizons("bank")).isEmpty();
     assertThat(drops.problem(3 * DAY - 1).map(Blocker::problem).orElseThrow())
         .endsWith("logs (volume)");
     assertThat(drops.problem(3 * DAY)).isEmpty();
     drops.expire("traces", (_, _) -> true);
     drops.expire("logs", (_, unixNanos) -> unixNanos < 2 * DAY);
-    assertThat(drops.horizonUnixNanos("logs", "shop")).isEqualTo(7);
+    assertThat(drops.horizons("shop")).isEqualTo(Map.of("logs", 7L));
     drops.expire("logs", (_, unixNanos) -> unixNanos < 3 * DAY);
-    assertThat(drops.horizonUnixNanos("logs", "shop")).isZero();
+    assertThat(drops.horizons("shop")).isEmpty();
   }
 
   @Test

@@ -111,7 +111,6 @@ class SignalListsTest {
             "cli.transfer.Signal",
             "query.admin.ShardStatuses",
             "query.cache.ChangedStore",
-            "query.shard.Shards",
             "query.usage.QuotaReads",
             "query.usage.QuotaUse",
             "query.usage.ShardUsage",

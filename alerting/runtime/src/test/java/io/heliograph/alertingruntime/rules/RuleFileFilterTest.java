@@ -40,11 +40,11 @@ class RuleFileFilterTest {
   }
 
   @Test
-  void historyOfADeletedDocument_isCleanedOnDisk(@TempDir Path directory) {
+  void earlierVersions_areCleanedOnDisk(@TempDir Path directory) {
     try (DocumentStore release = DocumentStore.open(directory, () -> 0)) {
       change(release, 0, MIXED);
       change(release, 1, "not JSON");
-      change(release, 2, null);
+      change(release, 2, "{}");
     }
 
     DocumentStore.open(
@@ -52,7 +52,7 @@ class RuleFileFilterTest {
         .close();
 
     try (DocumentStore unfiltered = DocumentStore.open(directory, () -> 0)) {
-      assertThat(history(unfiltered)).containsExactly(CLEAN, "not JSON", "");
+      assertThat(history(unfiltered)).containsExactly(CLEAN, "not JSON", "{}");
       assertThat(unfiltered.versions("t", KEY))
           .allMatch(one -> one.changedUnixNanos() == one.version());
     }

@@ -81,7 +81,8 @@ public final class ShardWatermark {
     }
     CallShards strong = new CallShards(CallShards.Policy.STRONG.reading(signal));
     try (SearchBudget budget =
-        new SearchBudget(LIMITS, ProcessBudget.MEMORY.part(LIMITS.memoryBytes()), System::nanoTime)) {
+        new SearchBudget(
+            LIMITS, ProcessBudget.MEMORY.part(LIMITS.memoryBytes()), System::nanoTime)) {
       var _ =
           shards.on(
               new Call(TenantScope.all(""), budget, false, strong), others, CATCH_UP, _ -> true);

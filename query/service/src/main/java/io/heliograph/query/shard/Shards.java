@@ -271,11 +271,10 @@ public final class Shards {
 
   /** Tells a call the times up to which size limits have dropped this server's data. */
   public void reportHorizons(String tenant, CallShards call) {
-    for (String signal : List.of("traces", "logs", "metrics", "profiles")) {
-      long unixNanos = local.logs().sizeDrops().horizonUnixNanos(signal, tenant);
-      if (unixNanos != 0) {
-        call.add(new CallShards.Horizon(local.number(), signal, unixNanos));
-      }
-    }
+    local
+        .metrics()
+        .sizeDrops()
+        .horizons(tenant)
+        .forEach((signal, time) -> call.add(new CallShards.Horizon(local.number(), signal, time)));
   }
 }

@@ -17,7 +17,6 @@ import io.heliograph.base.tenant.TenantName;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.SizeDrops;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.change.WrittenTimes;
@@ -714,11 +713,6 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   public void behind(int logPartition, long end, String reason) {
     views.behind(logPartition, end, reason);
     changes().reset();
-  }
-
-  /** The data that size limits have dropped in all stores. May be called from any thread. */
-  public SizeDrops sizeDrops() {
-    return environment.guard().drops();
   }
 
   /** The event times at which rows were added or removed. May be called from any thread. */

@@ -51,7 +51,7 @@ final class SmallStorage {
             PayloadCompression.ZSTD,
             Duration.ofSeconds(1),
             Duration.ofMillis(1)),
-        new TraceStoreConfig(Duration.ofSeconds(2), 8, 2, pages(4_000, Duration.ofSeconds(15))),
+        new TraceStoreConfig(Duration.ofSeconds(2), 8, 2, pages(8_000, Duration.ofSeconds(15))),
         new LogIndexConfig(8, pages(1_000, Duration.ofSeconds(10))),
         new MetricStoreConfig(
             POINTS,

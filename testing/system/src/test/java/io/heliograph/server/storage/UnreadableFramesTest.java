@@ -89,6 +89,7 @@ class UnreadableFramesTest {
       // The metric store only counts error patterns in logs. The log index reports their frames.
       boolean onlyCounts = signal == Signal.LOGS && store.kinds().contains(FrameKind.METRICS);
       assertThat(store.omitted())
+          .as(store.name())
           .isEqualTo(
               store.kinds().contains(FrameKind.of(signal)) && !onlyCounts
                   ? Map.of("unknown_format", 1L, "malformed", 2L)
