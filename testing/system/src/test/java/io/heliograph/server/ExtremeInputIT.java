@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * No accepted input ends a server with a heap of 512 MiB, stops another tenant, or is lost. Each
- * {@link ExtremeTrial} has one shape of each signal. The short form runs two trials, and the long
- * form runs as many as it takes to send every shape.
+ * {@link ExtremeTrial} has one shape of each signal. The short form runs one trial with a sample of
+ * the queries. The long form runs as many as it takes to send every shape.
  *
  * <p>A shape's requests depend only on the seed and its name. To repeat one alone, add {@code
  * -Dheliograph.test.shapes=logs/long-values} to the seed. A failed trial keeps its directory, with
@@ -47,7 +47,7 @@ class ExtremeInputIT {
     }
     Pattern selected = Pattern.compile(System.getProperty(SHAPES, ""));
     return trials.stream()
-        .limit(selected.pattern().isEmpty() ? Rounds.of(2, trials.size()) : trials.size())
+        .limit(selected.pattern().isEmpty() ? Rounds.of(1, trials.size()) : trials.size())
         .map(trial -> trial.stream().filter(one -> selected.matcher(one.name()).find()).toList())
         .filter(trial -> !trial.isEmpty());
   }

@@ -13,6 +13,7 @@ import io.heliograph.base.time.UnixNanos;
 import io.heliograph.server.ExtremeShapes.Shape;
 import io.heliograph.server.TenantQuestions.Kind;
 import io.heliograph.server.TenantQuestions.Question;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.otlp.OtlpValues;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class ExtremeTrial implements AutoCloseable {
   /** The large requests of a shape. The last is of the second tenant. */
   private static final int SHAPE_REQUESTS = 3;
 
+  private static final int SAMPLED_READS = 200;
   private static final int READERS = 4;
   private static final int STALLED_READERS = 24;
 
@@ -209,7 +211,7 @@ final class ExtremeTrial implements AutoCloseable {
       reads.stall(read.tenant, read.question);
     }
     List<Callable<Void>> readers = new ArrayList<>();
-    for (Read read : all) {
+    for (Read read : all.subList(0, Rounds.of(SAMPLED_READS, all.size()))) {
       boolean prefersJson = random.nextBoolean();
       readers.add(() -> {
         client.requireAlive();
