@@ -100,11 +100,11 @@ class LargeRequestIT {
     }
   }
 
-  /** The same spans in other bytes, so that the request does not count as a retry. */
+  /** The same spans in other bytes, so that no part of the request counts as a retry. */
   private static ExportTraceServiceRequest distinct(
       ExportTraceServiceRequest request, String sender) {
     return request.toBuilder()
-        .addResourceSpans(ResourceSpans.newBuilder().setSchemaUrl(sender))
+        .setResourceSpans(0, request.getResourceSpans(0).toBuilder().setSchemaUrl(sender))
         .build();
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -107,13 +108,23 @@ class SeriesLimitIT {
                 .contains(",\"" + points + "\"]"));
   }
 
-  /** Sends batches at once, and returns the number of written samples. */
+  /**
+   * Sends batches at once, and returns the number of written samples. A server that cannot reach a
+   * new shard yet responds with 503, which an exporter retries.
+   */
   private int writeAll(List<HeliographServer> servers, String tenant, int batches) {
+    IntFunction<CompletableFuture<HttpResponse<String>>> send =
+        batch -> write(servers.get(batch % servers.size()), tenant, batch);
+    List<CompletableFuture<HttpResponse<String>>> responses =
+        IntStream.range(0, batches).mapToObj(send).toList();
     return IntStream.range(0, batches)
-        .mapToObj(batch -> write(servers.get(batch % servers.size()), tenant, batch))
-        .toList()
-        .stream()
-        .mapToInt(response -> written(response.join()))
+        .mapToObj(batch ->
+            responses.get(batch).join().statusCode() != 503
+                ? responses.get(batch).join()
+                : await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> send.apply(batch).join(), retry -> retry.statusCode() != 503))
+        .mapToInt(SeriesLimitIT::written)
         .sum();
   }
 
