@@ -228,11 +228,9 @@ class DisasterRecoveryIT {
     cluster.deleteTopics(cluster.topic(1)::equals);
     cluster.start("empty", 1, cluster.emptyPrefix());
     assertLacksHistory(front);
-    client
-        .cluster()
-        .changeShards(
-            ChangeShardsRequest.newBuilder().addAdd(ShardSpec.newBuilder().setNumber(1)).build());
-    awaitAllShards(client);
+    ClusterFixture.changeShards(
+        client,
+        ChangeShardsRequest.newBuilder().addAdd(ShardSpec.newBuilder().setNumber(1)).build());
     for (String path : List.of("logs?limit=1", "traces?limit=1", "logs?start=1&end=2")) {
       assertThat(client.get(API + path).body()).as(path).contains("lost its data from before");
     }

@@ -178,7 +178,8 @@ class DocumentLossIT {
       String created = server.token("new", "READ", "default");
       assertThat(statuses(server, bearer(created), server.session(server.admin))).containsOnly(200);
 
-      var _ = json(server.revoke(revoked, server.admin));
+      // The revocation has also erased the token from the file that remains.
+      assertThat(server.revoke(revoked, server.admin).statusCode()).isEqualTo(404);
       var _ = json(accept(server, lossIn(status(server).toString()), server.admin));
       assertThat(statuses(server, bearer(revoked), bearer(kept), loggedOut))
           .containsExactly(401, 200, 401);
