@@ -31,10 +31,15 @@ final class ExtremeReads implements AutoCloseable {
 
   static final String OK = "OK";
 
+  /** Formats such as Jaeger's have no place for an error after their first part. */
+  private static final String ABORTED = "aborted after the response had started";
+
   /** A result, or an error of the server that tells the client what to do. */
   static final Pattern CLEAR =
       Pattern.compile(
-          "(?s)OK|(4\\d\\d|50[34]|INVALID_ARGUMENT|NOT_FOUND|FAILED_PRECONDITION|OUT_OF_RANGE"
+          "(?s)OK|"
+              + ABORTED
+              + "|(4\\d\\d|50[34]|INVALID_ARGUMENT|NOT_FOUND|FAILED_PRECONDITION|OUT_OF_RANGE"
               + "|RESOURCE_EXHAUSTED|UNAVAILABLE|DEADLINE_EXCEEDED): (?!CallOptions deadline).*");
 
   private static final Pattern CHANGES_DATA = Pattern.compile(".*/(Delete|Update|Keep|Change).*");
@@ -113,6 +118,8 @@ final class ExtremeReads implements AutoCloseable {
         String start = new String(body.readNBytes(ERROR_BYTES), UTF_8);
         body.transferTo(OutputStream.nullOutputStream());
         return response.statusCode() / 100 == 2 ? OK : response.statusCode() + ": " + start;
+      } catch (IOException e) {
+        return response.statusCode() == 200 ? ABORTED : e.toString();
       }
     } catch (IOException e) {
       return e.toString();

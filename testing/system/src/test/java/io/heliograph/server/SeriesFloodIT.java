@@ -113,7 +113,7 @@ class SeriesFloodIT {
     try (ServerClient client = process.client()) {
       String text = client.get("/metrics").body();
       double limit = value(text, "heliograph_metric_series_limit");
-      assertThat(limit).isBetween(40_000.0, 50_000.0);
+      assertThat(limit).isBetween(28_000.0, 34_000.0);
       assertThat(value(text, "heliograph_metric_series")).isLessThanOrEqualTo(1.25 * limit);
       assertThat(value(text, "heliograph_metric_points_dropped_total\\{.*series_limit.*\"a\".*}"))
           .isGreaterThan(1_500_000);
