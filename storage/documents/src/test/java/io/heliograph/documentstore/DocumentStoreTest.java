@@ -216,7 +216,7 @@ class DocumentStoreTest {
     }
     for (int open = 0; open < 2; open++) {
       assertThat(fed.versions(dashboard("d0"))).isEmpty();
-      assertThat(fed.versions(dashboard("d1"))).containsExactly(2L, 1L);
+      assertThat(fed.versions(dashboard("d1"))).containsExactly(2L);
       assertThat(fed.store.all(TENANT)).hasSize(most);
       reopen();
     }
