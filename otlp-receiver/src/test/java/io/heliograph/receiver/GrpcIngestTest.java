@@ -280,13 +280,13 @@ final class GrpcIngestTest {
     open = OpenReceiver.open(OpenReceiver.MAX_REQUEST_BYTES);
     open.log.holdBack();
     int size = OpenReceiver.MAX_REQUEST_BYTES / 2 + 1_000;
-    var first = LogsServiceGrpc.newFutureStub(open.channel).export(Requests.largeLogs(size));
+    var first = LogsServiceGrpc.newFutureStub(open.channel).export(Requests.manyLogs(size));
     open.log.awaitHeldBack();
 
     StatusRuntimeException error =
         catchThrowableOfType(
             StatusRuntimeException.class,
-            () -> LogsServiceGrpc.newBlockingStub(open.channel).export(Requests.largeLogs(size)));
+            () -> LogsServiceGrpc.newBlockingStub(open.channel).export(Requests.manyLogs(size)));
 
     assertThat(error.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     assertThat(detail(error, RetryInfo.class).getRetryDelay().getSeconds()).isBetween(1L, 30L);

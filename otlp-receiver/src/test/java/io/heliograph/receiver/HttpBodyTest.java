@@ -108,7 +108,7 @@ final class HttpBodyTest {
     open.close();
     open = OpenReceiver.open(OpenReceiver.MAX_REQUEST_BYTES);
     open.log.holdBack();
-    byte[] body = Requests.largeLogs(OpenReceiver.MAX_REQUEST_BYTES / 2 + 1_000).toByteArray();
+    byte[] body = Requests.manyLogs(OpenReceiver.MAX_REQUEST_BYTES / 2 + 1_000).toByteArray();
     CompletableFuture<HttpResponse<byte[]>> first =
         CompletableFuture.supplyAsync(
             () -> open.post("/v1/logs", body, "Content-Type", PROTOBUF),

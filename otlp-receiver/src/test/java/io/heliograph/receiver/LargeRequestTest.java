@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.requests.LargeRequest;
@@ -41,7 +42,8 @@ final class LargeRequestTest {
             receiver.post(request.body(), "Content-Type", request.contentType());
 
         assertThat(response.statusCode()).as(request.path()).isBetween(200, 204);
-        assertThat(receiver.open.log.onlyPayload()).hasSizeGreaterThan(30 << 20);
+        assertThat(receiver.open.log.frames().stream().mapToInt(IngestFrame::payloadLength).sum())
+            .isGreaterThan(30 << 20);
       }
     }
   }

@@ -106,6 +106,15 @@ final class Requests {
         .build();
   }
 
+  /** The same in records of a megabyte, none of which is too large to be stored. */
+  static ExportLogsServiceRequest manyLogs(int bytes) {
+    ExportLogsServiceRequest.Builder request = ExportLogsServiceRequest.newBuilder();
+    for (int left = bytes; left > 0; left -= 1 << 20) {
+      request.mergeFrom(largeLogs(Math.min(left, 1 << 20)));
+    }
+    return request.build();
+  }
+
   private static Resource resource() {
     return Resource.newBuilder()
         .addAttributes(KeyValue.newBuilder().setKey("service.name").setValue(text("gateway")))
