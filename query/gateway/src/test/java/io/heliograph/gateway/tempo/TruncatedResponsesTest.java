@@ -1,9 +1,12 @@
 package io.heliograph.gateway.tempo;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.linecorp.armeria.client.grpc.GrpcClients;
 import com.linecorp.armeria.server.grpc.GrpcService;
@@ -17,6 +20,7 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
@@ -28,6 +32,9 @@ import io.heliograph.gateway.tempo.tempopb.QueryRangeRequest;
 import io.heliograph.gateway.tempo.tempopb.StreamingQuerierGrpc;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -122,7 +129,8 @@ class TruncatedResponsesTest {
               new SimpleForwardingClientCallListener<>(listener) {
                 @Override
                 public void onMessage(R response) {
-                  super.onMessage(truncated(response, allowsEstimate ? ESTIMATED : TRUNCATED));
+                  super.onMessage(
+                      truncated(method, response, allowsEstimate ? ESTIMATED : TRUNCATED));
                 }
               },
               headers);
@@ -130,13 +138,24 @@ class TruncatedResponsesTest {
       };
     }
 
-    @SuppressWarnings("unchecked") // A message's builder builds its type.
-    private static <R> R truncated(R response, QueryStatistics statistics) {
-      Message message = (Message) response;
-      FieldDescriptor field = message.getDescriptorForType().findFieldByName("statistics");
-      return field != null && message.getField(field) instanceof QueryStatistics
-          ? (R) message.toBuilder().setField(field, statistics).build()
-          : response;
+    /** The gateway has its own marshaller, so the response is changed as bytes. */
+    private static <R> R truncated(
+        MethodDescriptor<?, R> method, R response, QueryStatistics statistics) {
+      Descriptor type =
+          ((ProtoMethodDescriptorSupplier) requireNonNull(method.getSchemaDescriptor()))
+              .getMethodDescriptor()
+              .getOutputType();
+      FieldDescriptor field = type.findFieldByName("statistics");
+      if (field == null || !field.getMessageType().equals(QueryStatistics.getDescriptor())) {
+        return response;
+      }
+      try (InputStream bytes = method.streamResponse(response)) {
+        Message changed =
+            DynamicMessage.newBuilder(type).mergeFrom(bytes).setField(field, statistics).build();
+        return method.parseResponse(changed.toByteString().newInput());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 
