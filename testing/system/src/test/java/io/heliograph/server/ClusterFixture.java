@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -68,9 +67,8 @@ public record ClusterFixture(List<String> brokers, String topic, Path directory)
     await()
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
-        .ignoreExceptionsMatching(e ->
-            Set.of(Status.Code.FAILED_PRECONDITION, Status.Code.ABORTED)
-                .contains(Status.fromThrowable(e).getCode()))
+        .ignoreExceptionsMatching(
+            e -> Status.fromThrowable(e).getCode() == Status.Code.FAILED_PRECONDITION)
         .until(() -> client.cluster().changeShards(change).hasMap());
     awaitAllShards(client);
   }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.grpc.Status;
 import io.heliograph.api.v1.ChangeShardsRequest;
 import io.heliograph.api.v1.ListShardsRequest;
 import io.heliograph.api.v1.ShardEntry;
@@ -228,9 +229,14 @@ class DisasterRecoveryIT {
     cluster.deleteTopics(cluster.topic(1)::equals);
     cluster.start("empty", 1, cluster.emptyPrefix());
     assertLacksHistory(front);
-    ClusterFixture.changeShards(
-        client,
-        ChangeShardsRequest.newBuilder().addAdd(ShardSpec.newBuilder().setNumber(1)).build());
+    ChangeShardsRequest accept =
+        ChangeShardsRequest.newBuilder().addAdd(ShardSpec.newBuilder().setNumber(1)).build();
+    // The leader may be changing the map too.
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptionsMatching(e -> Status.fromThrowable(e).getCode() == Status.Code.ABORTED)
+        .until(() -> client.cluster().changeShards(accept).hasMap());
+    awaitAllShards(client);
     for (String path : List.of("logs?limit=1", "traces?limit=1", "logs?start=1&end=2")) {
       assertThat(client.get(API + path).body()).as(path).contains("lost its data from before");
     }
