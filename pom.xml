@@ -47,6 +47,7 @@
     <module>retention</module>
     <module>alerting/incidents</module>
     <module>alerting/runtime</module>
+    <module>upgrade</module>
     <module>clients/query-client</module>
     <module>clients/cli</module>
     <module>server/app</module>
