@@ -366,11 +366,6 @@ public final class MetricStore extends StoredMetrics implements SignalStore, Lim
     mayAdmit = doAllReplicas;
   }
 
-  /** The room for a tenant's new series. Does not block. */
-  public SeriesRoom room(String tenant) {
-    return mayAdmit.getAsBoolean() ? ingest.quotas().room(Set.of(tenant)) : SeriesRoom.NONE;
-  }
-
   /** The room for the new series of all tenants. Does not block. */
   public SeriesRoom room() {
     return mayAdmit.getAsBoolean() ? ingest.quotas().room() : SeriesRoom.NONE;

@@ -42,7 +42,7 @@ class SeriesVerdictTest {
   void room_isThatOfTheTightestLimit_alsoAfterARestart() {
     assertThat(harness.store().room().of(TENANT)).isEqualTo(5);
     harness.append(gauge("a", 3));
-    assertThat(harness.store().room(TENANT).of(TENANT)).isEqualTo(2);
+    assertThat(harness.store().room().of(TENANT)).isEqualTo(2);
     harness.append(gauge("b", 3));
     harness.append(gauge("c", 1));
     harness.store().checkpoint();
@@ -52,7 +52,7 @@ class SeriesVerdictTest {
     assertThat(List.of(room.appliedOffset(), room.of(TENANT), room.of("other")))
         .containsExactly(3L, 1L, 5L);
     harness.store().admitWhen(() -> false);
-    assertThat(harness.store().room(TENANT).of(TENANT)).isZero();
+    assertThat(harness.store().room().of(TENANT)).isZero();
   }
 
   @Test

@@ -16,7 +16,7 @@ final class FakeMetricStores implements SeriesAdmission.Stores {
   }
 
   @Override
-  public SeriesRoom room(int shard, String tenant) {
+  public SeriesRoom room(int shard) {
     return room;
   }
 

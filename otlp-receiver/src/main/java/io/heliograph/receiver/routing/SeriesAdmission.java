@@ -37,7 +37,7 @@ public final class SeriesAdmission {
 
   /** The metric stores of the shards. Thread-safe; no method blocks. */
   public interface Stores {
-    SeriesRoom room(int shard, String tenant);
+    SeriesRoom room(int shard);
 
     /** Fails if the store does not apply the frame at this offset in time. */
     CompletableFuture<SeriesVerdict> verdict(int shard, long offset);
@@ -75,7 +75,7 @@ public final class SeriesAdmission {
     }
     UnappliedPoints unapplied = byShard.computeIfAbsent(shard, _ -> new UnappliedPoints());
     UnappliedPoints.Entry entry =
-        unapplied.add(frame, () -> stores.room(shard, frame.tenant()), servers.getAsInt());
+        unapplied.add(frame, () -> stores.room(shard), servers.getAsInt());
     AppendListener end =
         result -> {
           unapplied.end(entry, result);

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 final class ShardMetricStores
     implements SeriesAdmission.Stores, ProbingDirectory.Owner, AutoCloseable {
   private final Sharding sharding;
-  private final MetricStore local;
+  private final LocalMetricStore local;
   private final int firstRemote;
   private final ProbingDirectory directory;
   private final RemoteSeriesLimits remote;
@@ -31,7 +31,7 @@ final class ShardMetricStores
 
   ShardMetricStores(Settings settings, Sharding sharding, MetricStore local) {
     this.sharding = sharding;
-    this.local = local;
+    this.local = new LocalMetricStore(local);
     this.firstRemote = Role.of(settings) == Role.RECEIVER ? 0 : 1;
     this.directory = new ProbingDirectory(this, new ShardChannels(settings), System::nanoTime);
     this.remote = new RemoteSeriesLimits(directory);
@@ -55,13 +55,13 @@ final class ShardMetricStores
   }
 
   @Override
-  public SeriesRoom room(int shard, String tenant) {
-    return shard < firstRemote ? local.room(tenant) : remote.room(shard);
+  public SeriesRoom room(int shard) {
+    return shard < firstRemote ? local.room(shard) : remote.room(shard);
   }
 
   @Override
   public CompletableFuture<SeriesVerdict> verdict(int shard, long offset) {
-    return shard < firstRemote ? local.verdict(offset) : remote.verdict(shard, offset);
+    return shard < firstRemote ? local.verdict(shard, offset) : remote.verdict(shard, offset);
   }
 
   @Override

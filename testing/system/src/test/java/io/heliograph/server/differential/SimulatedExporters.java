@@ -93,8 +93,9 @@ final class SimulatedExporters {
 
   private static final class UnlimitedStores implements SeriesAdmission.Stores {
     @Override
-    public SeriesRoom room(int shard, String tenant) {
-      return new SeriesRoom(Long.MAX_VALUE, Integer.MAX_VALUE, Map.of(tenant, Long.MAX_VALUE));
+    public SeriesRoom room(int shard) {
+      return new SeriesRoom(
+          Long.MAX_VALUE, Integer.MAX_VALUE, Map.of(SeriesRoom.OTHER_TENANTS, Long.MAX_VALUE));
     }
 
     @Override
