@@ -31,6 +31,16 @@ public final class UnknownVersionException extends StorageException {
     }
   }
 
+  /**
+   * Throws if a file's format version is above the current one. It is for a format whose versions
+   * only add features, so that each earlier file is also a valid current one.
+   */
+  public static void checkNotNewer(Path file, long version, long current) {
+    if (version < 1 || version > current) {
+      throw new UnknownVersionException(file, version, "1 to " + current);
+    }
+  }
+
   /** Throws unless a file's format version is in the supported range, inclusive. */
   public static void check(Path file, long version, long oldest, long newest) {
     if (version < oldest || version > newest) {

@@ -10,7 +10,6 @@ import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.DurableFiles;
-import io.heliograph.base.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -28,7 +27,6 @@ import java.util.Optional;
 record InventoryFile(Path path, Path directory) {
 
   private static final CheckedFile FORMAT = new CheckedFile("HGIV", 2);
-  private static final CheckedFile WITHOUT_GAPS = new CheckedFile("HGIV", 1);
 
   /** A role's code is its index. */
   private static final List<Entry.Role> ROLES =
@@ -40,19 +38,11 @@ record InventoryFile(Path path, Path directory) {
    * @throws NoSuchFileException if it had one
    */
   List<Entry> read() throws NoSuchFileException {
-    Optional<List<Entry>> entries = readAnyVersion();
+    Optional<List<Entry>> entries = FORMAT.read(path, this::decode);
     if (entries.isEmpty() && Files.exists(marker())) {
       throw new NoSuchFileException(path.toString());
     }
     return entries.orElse(List.of());
-  }
-
-  private Optional<List<Entry>> readAnyVersion() {
-    try {
-      return WITHOUT_GAPS.read(path, in -> decode(in, false));
-    } catch (UnknownVersionException e) {
-      return FORMAT.read(path, in -> decode(in, true));
-    }
   }
 
   /** The empty file that withdraws an entry while there is no space to write the inventory. */
@@ -113,7 +103,7 @@ record InventoryFile(Path path, Path directory) {
     return out;
   }
 
-  private List<Entry> decode(ByteInput in, boolean hasGaps) {
+  private List<Entry> decode(ByteInput in) {
     List<Entry> entries = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       entries.add(
@@ -123,13 +113,7 @@ record InventoryFile(Path path, Path directory) {
               new Revision(in.u64(), in.u64()),
               in.u64(),
               new Content(
-                  in.string(),
-                  in.u64(),
-                  in.u64(),
-                  in.u64(),
-                  in.string(),
-                  in.varint(),
-                  hasGaps ? gaps(in) : ImmutableRangeSet.of())));
+                  in.string(), in.u64(), in.u64(), in.u64(), in.string(), in.varint(), gaps(in))));
     }
     return entries;
   }

@@ -15,6 +15,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.heliograph.consumer.PagedSignalStore;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.GatewayApi;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +56,7 @@ class ArchitectureTest {
   private static final String BASE = "io.heliograph.base..";
   private static final String REGEX = "io.heliograph.regex..";
   private static final String WIRE = "io.heliograph.wire..";
+  private static final String UPGRADE = "io.heliograph.upgrade..";
   private static final String TESTKIT = "io.heliograph.testkit..";
 
   /** The packages of the query service with which any feature declares and runs its calls. */
@@ -159,6 +162,7 @@ class ArchitectureTest {
           "analysis",
           "retention",
           "gateway",
+          "upgrade",
           "server"
         }) {
       assertThat(
@@ -182,9 +186,15 @@ class ArchitectureTest {
     forbid(noClasses().that().resideOutsideOfPackage(SERVER), SERVER);
   }
 
+  /** Otherwise the knowledge of earlier formats would spread into the stores again. */
+  @Test
+  void only_the_server_depends_on_the_conversions() {
+    forbid(noClasses().that().resideOutsideOfPackages(UPGRADE, SERVER), UPGRADE);
+  }
+
   @Test
   void only_the_server_depends_on_the_retention_planner() {
-    forbid(noClasses().that().resideOutsideOfPackages(RETENTION, SERVER), RETENTION);
+    forbid(noClasses().that().resideOutsideOfPackages(RETENTION, UPGRADE, SERVER), RETENTION);
     forbid(
         noClasses().that().resideInAPackage(RETENTION), RECEIVER, LOG, CONSUMER, ALERTING, GATEWAY);
   }
@@ -203,7 +213,7 @@ class ArchitectureTest {
 
   @Test
   void only_the_server_depends_on_the_alerting_runtime() {
-    forbid(noClasses().that().resideOutsideOfPackages(RUNTIME, SERVER), RUNTIME);
+    forbid(noClasses().that().resideOutsideOfPackages(RUNTIME, UPGRADE, SERVER), RUNTIME);
   }
 
   @Test
@@ -246,7 +256,7 @@ class ArchitectureTest {
 
   @Test
   void access_is_used_only_by_the_server_and_depends_on_no_store() {
-    forbid(noClasses().that().resideOutsideOfPackages(ACCESS, SERVER), ACCESS);
+    forbid(noClasses().that().resideOutsideOfPackages(ACCESS, UPGRADE, SERVER), ACCESS);
     forbid(
         noClasses().that().resideInAPackage(ACCESS),
         LOG,
@@ -409,18 +419,19 @@ class ArchitectureTest {
 
   @Test
   void query_service_depends_on_no_receiver_and_no_log() {
-    forbid(noClasses().that().resideInAPackage(QUERY), RECEIVER, LOG, CONSUMER);
+    forbidExceptSignals(QUERY, RECEIVER, LOG, CONSUMER);
   }
 
   @Test
   void only_the_server_and_alerting_depend_on_the_analyses() {
     forbid(
-        noClasses().that().resideOutsideOfPackages(ANALYSIS, INCIDENTS, RUNTIME, SERVER), ANALYSIS);
+        noClasses().that().resideOutsideOfPackages(ANALYSIS, INCIDENTS, RUNTIME, UPGRADE, SERVER),
+        ANALYSIS);
   }
 
   @Test
   void analyses_use_only_the_declared_api_of_the_query_service() {
-    forbid(noClasses().that().resideInAPackage(ANALYSIS), RECEIVER, LOG, CONSUMER, GATEWAY);
+    forbidExceptSignals(ANALYSIS, RECEIVER, LOG, CONSUMER, GATEWAY);
     check(
         noClasses()
             .that()
@@ -589,6 +600,21 @@ class ArchitectureTest {
   private static void forbid(
       com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction from, String... packages) {
     check(from.should().dependOnClassesThat().resideInAnyPackage(packages));
+  }
+
+  /** The list of the signals, and the common type of their stores, may be used. */
+  private static void forbidExceptSignals(String from, String... packages) {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(from)
+            .should()
+            .dependOnClassesThat(
+                JavaClass.Predicates.resideInAnyPackage(packages)
+                    .and(
+                        DescribedPredicate.not(
+                            JavaClass.Predicates.belongToAnyOf(
+                                Signal.class, PagedSignalStore.class)))));
   }
 
   private static void check(ArchRule rule) {

@@ -242,7 +242,7 @@ class FileIngestLogCorruptionTest {
     Files.write(oldest, content);
     assertThatThrownBy(() -> TestLogs.open(directory, 20))
         .isInstanceOf(UnknownVersionException.class)
-        .hasMessage("unsupported format version of " + oldest + ": 3 (expected: 1 to 2)");
+        .hasMessage("unsupported format version of " + oldest + ": 3 (expected: 2)");
     assertThat(oldest).hasBinaryContent(content);
   }
 

@@ -21,9 +21,6 @@ import org.junit.jupiter.api.Test;
 /** Compares the format with the golden files: frames and the closing mark. */
 class SegmentFormatTest {
 
-  /** Frames 0 to 3, all of them exports. */
-  private static final String VERSION_1 = "/format/v1/ingest-log-segment.bin";
-
   /** A frame of each kind that a single server writes, every other one with a request ID. */
   private static final String VERSION_2 = "/format/v2/ingest-log-segment.bin";
 
@@ -44,11 +41,6 @@ class SegmentFormatTest {
     }
     assertThat(Files.readAllBytes(TestLogs.segments(directory).getFirst()))
         .isEqualTo(golden(VERSION_2));
-  }
-
-  @Test
-  void goldenFile_ofVersion1_isRead() throws IOException {
-    checkRead(golden(VERSION_1), 0, 4);
   }
 
   @Test

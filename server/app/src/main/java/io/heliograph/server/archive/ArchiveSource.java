@@ -195,7 +195,7 @@ public record ArchiveSource(
   }
 
   /**
-   * Downloads a snapshot into an empty directory and verifies all its files.
+   * Downloads a snapshot into an empty directory, converts it, and verifies all its files.
    *
    * @throws CorruptFileException if a file is corrupt
    */
@@ -209,7 +209,7 @@ public record ArchiveSource(
     new SnapshotDownload(store, FORMATS).into(directory, point.commit());
     DataSnapshots.addOmittedProfiles(directory, point.commit().list());
     List<String> corruption = new ArrayList<>();
-    DirectoryVerifier.verifySnapshot(directory, corruption::add);
+    DirectoryVerifier.convertAndVerify(directory, corruption::add);
     if (!corruption.isEmpty()) {
       throw new CorruptFileException(Path.of(point.key()), 0, corruption.getFirst());
     }

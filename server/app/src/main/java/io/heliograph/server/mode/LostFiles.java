@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Prepares a single server's directory that has lost files. Confined to the starting thread. */
+/** Prepares a single server's directory, which may have lost files. Confined to one thread. */
 record LostFiles(
     DataDirectory directory,
     Storage.Config config,
@@ -22,6 +22,7 @@ record LostFiles(
 
   /** Gets back what the object store has, and replaces a log whose loss was accepted. */
   void recover() {
+    directory.upgrade();
     try {
       if (archive.isPresent()) {
         archive.get().recoverUnits(directory.root(), false);

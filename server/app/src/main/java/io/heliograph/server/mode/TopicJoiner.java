@@ -74,6 +74,7 @@ final class TopicJoiner {
    * @throws ConfigException if the topic cannot be used with these stores
    */
   Storage openStorage() {
+    directory.upgrade();
     try {
       if (DataSnapshots.isEmpty(directory.root())) {
         Inventories.delete(directory.root());

@@ -3,10 +3,13 @@ package io.heliograph.server.storage;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReplacedFiles;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.config.ConfigException;
+import io.heliograph.upgrade.run.Upgrade;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,9 +32,6 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The cache of the object store. */
   public static final String CACHE = "cache";
-
-  /** Files that a repair or a recovery has taken out of use. Only an operator deletes them. */
-  public static final String REPLACED = "replaced";
 
   private final Path root;
   private final DirectoryLock lock;
@@ -96,6 +96,22 @@ public final class DataDirectory implements AutoCloseable {
     return new DataDirectory(root, lock);
   }
 
+  /**
+   * Converts the files of earlier releases. Call it before anything reads the stores' files.
+   *
+   * @throws ConfigException if the free space does not suffice, or a disk operation fails
+   */
+  public void upgrade() {
+    try {
+      // A file that is too corrupt to convert is logged, and its store then finds it missing.
+      var _ = Upgrade.of(root).run();
+    } catch (FileSystemException e) {
+      throw new ConfigException("data-dir: " + FileErrors.describe(e));
+    } catch (IOException e) {
+      throw new ConfigException("data-dir: " + e.getMessage());
+    }
+  }
+
   /** See {@link DirectoryLock#renew}. */
   boolean renewLock() throws IOException {
     return lock.renew();
@@ -145,21 +161,9 @@ public final class DataDirectory implements AutoCloseable {
     delete(ingestLog());
   }
 
-  /** Moves a file or subdirectory, if it exists, to the same place below {@link #REPLACED}. */
+  /** See {@link ReplacedFiles#moveAside}. */
   public Optional<Path> moveAside(Path part) throws IOException {
-    if (!Files.exists(part)) {
-      return Optional.empty();
-    }
-    Path first = root.resolve(REPLACED).resolve(root.relativize(part));
-    Path target = first;
-    for (int copy = 2; Files.exists(target); copy++) {
-      target = first.resolveSibling(first.getFileName() + "." + copy);
-    }
-    DurableFiles.createDirectories(target.resolveSibling(""));
-    Files.move(part, target);
-    DurableFiles.forceDirectory(target.resolveSibling(""));
-    DurableFiles.forceDirectory(part.toAbsolutePath().resolveSibling(""));
-    return Optional.of(target);
+    return ReplacedFiles.moveAside(root, part);
   }
 
   Path store(Signal signal) {

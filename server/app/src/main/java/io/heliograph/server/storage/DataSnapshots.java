@@ -47,7 +47,7 @@ public final class DataSnapshots {
       new SnapshotFetcher.Content(
           storesAnd(DataDirectory.SET_ASIDE, DataDirectory.DETECTION, DataDirectory.CLUSTER),
           Set.of(SPAN_HISTORY, SIZE_DROPS),
-          DirectoryVerifier::verifySnapshot);
+          DirectoryVerifier::convertAndVerify);
 
   private DataSnapshots() {}
 

@@ -14,6 +14,7 @@ import io.heliograph.server.config.ConfigException;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.partition.PartitionVerifier;
+import io.heliograph.upgrade.run.Upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ public final class DirectoryRepair {
   public static int run(Path root, Instant now, Consumer<String> lines) throws IOException {
     DataDirectory.openToRead(root).close();
     try (DataDirectory directory = DataDirectory.open(root)) {
+      Upgrade.of(root).run().forEach(lines);
       DirectoryRepair repair = new DirectoryRepair(directory, now, lines);
       repair.findCorruptPartitions();
       int found = repair.inventories.problems().size();

@@ -9,6 +9,8 @@ import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.ingestlog.file.segment.LogVerifier;
 import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.server.config.ConfigException;
+import io.heliograph.upgrade.run.ConvertedCopy;
+import io.heliograph.upgrade.run.Upgrade;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,19 +37,43 @@ public final class DirectoryVerifier {
           lines.accept(line);
         };
     try (DataDirectory directory = DataDirectory.openToRead(root)) {
-      Inventories.check(root).problems().forEach(finding -> corruption.accept(finding.message()));
-      long frames = LogVerifier.verify(directory.ingestLog(), corruption);
-      DeadLetterDirectory.verify(directory.setAside(), corruption, corruption);
-      verify(directory.bookmark(), KafkaIngestLog::verify, corruption);
-      verify(directory.members(), MemberList::verify, corruption);
-      verify(root, ArchiveLink::read, corruption);
-      String units = verifyStores(root, corruption);
-      long documents = DocumentVerifier.verify(directory.documents(), corruption);
-      lines.accept(
-          "read: %d frames of the ingest log, %s, %d versions of documents; corrupt: %d"
-              .formatted(frames, units, documents, corrupt[0]));
+      String read =
+          Upgrade.of(root).isNeeded()
+              ? verifyConverted(root, corruption)
+              : verifyFiles(directory, corruption);
+      lines.accept("read: %s; corrupt: %d".formatted(read, corrupt[0]));
     }
     return corrupt[0];
+  }
+
+  /** The verifiers know only the current formats, and the directory must not change. */
+  private static String verifyConverted(Path root, Consumer<String> corruption) throws IOException {
+    try (ConvertedCopy copy = ConvertedCopy.of(root)) {
+      Consumer<String> inOriginal =
+          line -> corruption.accept(line.replace(copy.root().toString(), root.toString()));
+      copy.corruption().forEach(inOriginal);
+      // The copy needs lock files of its own: closing the original's would release their locks.
+      DataDirectory.deleteLock(copy.root());
+      try (DataDirectory directory = DataDirectory.open(copy.root())) {
+        return verifyFiles(directory, inOriginal);
+      }
+    }
+  }
+
+  /** Returns what was read, as text. */
+  private static String verifyFiles(DataDirectory directory, Consumer<String> corruption)
+      throws IOException {
+    Path root = directory.root();
+    Inventories.check(root).problems().forEach(finding -> corruption.accept(finding.message()));
+    long frames = LogVerifier.verify(directory.ingestLog(), corruption);
+    DeadLetterDirectory.verify(directory.setAside(), corruption, corruption);
+    verify(directory.bookmark(), KafkaIngestLog::verify, corruption);
+    verify(directory.members(), MemberList::verify, corruption);
+    verify(root, ArchiveLink::read, corruption);
+    String units = verifyStores(root, corruption);
+    long documents = DocumentVerifier.verify(directory.documents(), corruption);
+    return "%d frames of the ingest log, %s, %d versions of documents"
+        .formatted(frames, units, documents);
   }
 
   /** Verifies the store of each signal, and returns how many units each has, as text. */
@@ -75,12 +101,13 @@ public final class DirectoryVerifier {
   }
 
   /**
-   * Verifies a fetched snapshot. A dead-lettered frame is not an error in the copy, because it
-   * failed on all servers.
+   * Converts a fetched snapshot to the current formats, and verifies it. A dead-lettered frame is
+   * not an error in the copy, because it failed on all servers.
    *
    * @param corruption receives one line per error
    */
-  public static void verifySnapshot(Path root, Consumer<String> corruption) throws IOException {
+  public static void convertAndVerify(Path root, Consumer<String> corruption) throws IOException {
+    Upgrade.of(root).run().forEach(corruption);
     DeadLetterDirectory.verify(root.resolve(DataDirectory.SET_ASIDE), _ -> {}, corruption);
     var _ = verifyStores(root, corruption);
     DocumentVerifier.verifySnapshot(root.resolve(DataSnapshots.DOCUMENTS), corruption);

@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.ReplacedFiles;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.inventory.Entry;
 import io.heliograph.base.inventory.Finding;
@@ -141,7 +142,7 @@ public final class FileWatch implements AutoCloseable {
   }
 
   private void log(List<String> failures) {
-    hasReplacedFiles = Files.exists(storage.root().resolve(DataDirectory.REPLACED));
+    hasReplacedFiles = Files.exists(storage.root().resolve(ReplacedFiles.DIRECTORY));
     Set<String> now = new LinkedHashSet<>(failures);
     storage.inventories().problems().forEach(finding -> now.add(finding.message()));
     Sets.difference(now, logged).forEach(LOG::error);
@@ -180,7 +181,7 @@ public final class FileWatch implements AutoCloseable {
     return hasReplacedFiles
         ? Optional.of(
             "replaced files: "
-                + storage.root().resolve(DataDirectory.REPLACED)
+                + storage.root().resolve(ReplacedFiles.DIRECTORY)
                 + " is no longer read; check it, and delete it")
         : Optional.empty();
   }

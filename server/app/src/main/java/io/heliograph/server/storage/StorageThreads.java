@@ -12,6 +12,7 @@ import io.heliograph.server.config.Settings;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
+import io.heliograph.upgrade.run.ConvertingObjects;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,7 +58,7 @@ public final class StorageThreads {
         LaneThreads.ofPools(lanes, maintenance, workers),
         new BlockThreads(checkpoints, compaction, spanMetrics),
         threads,
-        remote,
+        new ConvertingObjects(remote),
         new RetentionGuard(
             () -> guarded.read().earliest(),
             clock,

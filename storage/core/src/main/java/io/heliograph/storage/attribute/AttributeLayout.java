@@ -50,7 +50,7 @@ final class AttributeLayout {
 
   /** The number of the first key that has no columns of its own in a page. */
   static int firstSharedKey(PageReader page, Level level) {
-    // Before page version 3, every key had its own columns.
+    // In a page without the mark, every key has its own columns.
     boolean shares = page.valueCount(keys(level)) > OWN_KEYS && page.has(sharingMark(level));
     return shares ? OWN_KEYS : Integer.MAX_VALUE;
   }

@@ -5,9 +5,9 @@ import io.heliograph.base.process.MemoryBudget;
 /**
  * Reserves the working memory of a search that meets an unusually large page. Thread-safe.
  *
- * <p>Pages are small, so the number of threads bounds the memory of decoding them. But a page of an
- * earlier release can have a row of 38 MiB, of which a search makes several copies in buffers that
- * it does not count. A few such searches at once would exhaust the heap.
+ * <p>Pages are small, so the number of threads bounds the memory of decoding them. But a stored
+ * page can have a row of 38 MiB, of which a search makes several copies in buffers that it does not
+ * count. A few such searches at once would exhaust the heap.
  */
 final class LargePages {
 

@@ -322,10 +322,9 @@ public final class EncodedPage implements PageReader {
   }
 
   private static void checkVersion(int found) {
-    if (found < PageLayout.OLDEST_VERSION || found > PageLayout.VERSION) {
-      String expected = PageLayout.OLDEST_VERSION + " to " + PageLayout.VERSION;
+    if (found < 1 || found > PageLayout.VERSION) {
       throw new CorruptBytesException(
-          "unsupported page version: " + found + " (expected: " + expected + ")");
+          "unsupported page version: " + found + " (expected: 1 to " + PageLayout.VERSION + ")");
     }
   }
 

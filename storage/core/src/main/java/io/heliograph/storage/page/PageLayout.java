@@ -18,13 +18,8 @@ final class PageLayout {
   /** "HPG1" read as little-endian. */
   static final int MAGIC = 0x31475048;
 
+  /** Each version has only added features, so any earlier page is also a valid current one. */
   static final int VERSION = 3;
-
-  /** The version of a page that has no {@linkplain ColumnKey#SHARED shared} column. */
-  static final int UNSHARED_VERSION = 2;
-
-  /** The oldest readable page version. Later versions may split sections into parts. */
-  static final int OLDEST_VERSION = 1;
 
   static final int HEADER_LENGTH = 28;
   static final int CRC_OFFSET = 24;

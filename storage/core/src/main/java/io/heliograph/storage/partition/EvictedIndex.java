@@ -50,6 +50,11 @@ public final class EvictedIndex implements PartitionIndex {
     return data;
   }
 
+  /** A frozen rollup within the object's data, in the current format. */
+  public ReadableFile converted(ReadableFile rollup) {
+    return remote.objects().converted(rollup);
+  }
+
   /** The manifest of the files in the object's data. */
   public PartitionManifest packedManifest() {
     return SealedPartition.parseManifest(Stubs.summary(data.path()), summary.manifest());

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.FileChunks;
 import io.heliograph.base.file.FilePart;
+import io.heliograph.base.file.JoinedFiles;
 import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.partition.format.ManifestJson;
@@ -106,35 +107,5 @@ public final class PackedPartition implements PackedUnit {
   @Override
   public void close() {
     data.close();
-  }
-
-  private record JoinedFiles(Path path, List<ReadableFile> files) implements ReadableFile {
-
-    @Override
-    public long sizeBytes() {
-      return files.stream().mapToLong(ReadableFile::sizeBytes).sum();
-    }
-
-    @Override
-    public void read(long position, byte[] target, int targetOffset, int length) {
-      if (position < 0 || position > sizeBytes() - length) {
-        throw new CorruptFileException(path, position, "unexpected end of data");
-      }
-      long start = 0;
-      for (ReadableFile file : files) {
-        long from = Math.max(position, start);
-        long to = Math.min(position + length, start + file.sizeBytes());
-        if (from < to) {
-          file.read(
-              from - start, target, targetOffset + (int) (from - position), (int) (to - from));
-        }
-        start += file.sizeBytes();
-      }
-    }
-
-    @Override
-    public void close() {
-      files.forEach(ReadableFile::close);
-    }
   }
 }

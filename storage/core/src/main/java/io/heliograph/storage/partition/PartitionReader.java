@@ -107,9 +107,11 @@ public final class PartitionReader {
   /** Opens one of {@link #frozenNames}. The caller must close it. */
   public ReadableFile openFrozen(String name) throws IOException {
     String file = Thinned.ROLLUPS + "/" + name;
-    return isEvicted()
-        ? requireNonNull(evictedIndex().files(Thinned.ROLLUPS + "/").get(name), file)
-        : ReadableFile.openGrowing(directory.resolve(file));
+    if (!isEvicted()) {
+      return ReadableFile.openGrowing(directory.resolve(file));
+    }
+    EvictedIndex evicted = evictedIndex();
+    return evicted.converted(requireNonNull(evicted.files(Thinned.ROLLUPS + "/").get(name), file));
   }
 
   /** Keeps the reader usable until {@link #release()}; the caller must already hold a reference. */

@@ -23,4 +23,16 @@ public interface RemoteObjects {
    * @param stub used as the file's {@link ReadableFile#path}
    */
   ReadableFile open(RemoteObject object, Path stub);
+
+  /**
+   * Returns a file of an evicted unit in the current format. Objects are never overwritten, so one
+   * may have been uploaded in an earlier format. Its new bytes are then built in memory, on each
+   * call, so the caller should cache the result or what it decodes from it.
+   *
+   * @param file an opened object, or the part of it that is one file. It must stay open
+   * @return the same instance if there is nothing to convert
+   */
+  default ReadableFile converted(ReadableFile file) {
+    return file;
+  }
 }

@@ -91,7 +91,7 @@ class UnknownVersionTest {
     try (PageIndexWriter writer = PageIndexWriter.open(index)) {
       writer.commit(Map.of("format", "99"));
     }
-    assertRejected("unsupported format version of " + index + ": 99 (expected: 3 to 5)");
+    assertRejected("unsupported format version of " + index + ": 99 (expected: 5)");
   }
 
   @Test
@@ -115,7 +115,7 @@ class UnknownVersionTest {
     int end = content.length - 4;
     little(content).putInt(4, 4).putInt(end, (int) checksum(new CRC32C(), content, end));
     Files.write(manifest, content);
-    assertRejected("unsupported format version of " + manifest + ": 4 (expected: 1 to 3)");
+    assertRejected("unsupported format version of " + manifest + ": 4 (expected: 3)");
   }
 
   @Test

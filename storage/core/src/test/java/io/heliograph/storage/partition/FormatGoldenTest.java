@@ -77,11 +77,18 @@ class FormatGoldenTest {
     }
   }
 
+  @Test
+  void sealed_partition_is_intact() throws Exception {
+    assertThat(
+            PartitionVerifier.verify(golden("v5/partition/" + TestPartitions.ID.directoryName())))
+        .isEmpty();
+  }
+
+  /** An evicted partition is read as it was uploaded, without a conversion of its index. */
   @ParameterizedTest
   @ValueSource(strings = {"v3", "v4", "v5"})
   void sealed_partition_is_read(String version) throws Exception {
     Path directory = golden(version + "/partition/" + TestPartitions.ID.directoryName());
-    assertThat(PartitionVerifier.verify(directory)).isEmpty();
     SealedPartition partition = SealedPartition.open(directory, true);
     assertThat(partition.manifest().tenant()).isEqualTo("tenant-1");
     assertThat(partition.manifest().state().endOffset()).isEqualTo(103);

@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.index.PageIndexWriter;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.DecodeMeter;
-import io.heliograph.storage.partition.format.PartitionFrames;
-import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.testkit.fs.FileOperation;
@@ -18,8 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,26 +78,6 @@ class LivePartitionTest {
       assertThat(directory.resolve("manifest.json.tmp")).doesNotExist();
       TestPartitions.addPage(partition, 2);
       partition.commit(103, TestPartitions.FRAMES, false);
-      assertThat(texts(partition.reader())).containsExactly("page-0", "page-1", "page-2");
-    }
-  }
-
-  /** Version 3 recorded neither the payload size nor the first frame's receive time. */
-  @Test
-  void partition_of_version_3_continues_with_its_existing_metadata() throws IOException {
-    TestPartitions.live(parent, 2).close();
-    try (PageIndexWriter index = PageIndexWriter.open(directory.resolve("index"))) {
-      Map<String, String> state = index.lastCommit();
-      state.put("format", "3");
-      state.keySet().removeAll(Set.of("received.start", "payload.bytes"));
-      index.commit(state);
-    }
-    try (LivePartition partition = reopenLive()) {
-      PartitionState state = partition.state();
-      assertThat(state.frames())
-          .isEqualTo(new PartitionFrames(5_000, 5_000, 5_000, 10 * state.pageFileLength()));
-      TestPartitions.addPage(partition, 2);
-      partition.commit(103, state.frames().with(6_000, 100), false);
       assertThat(texts(partition.reader())).containsExactly("page-0", "page-1", "page-2");
     }
   }

@@ -2,8 +2,8 @@ package io.heliograph.server.simulation;
 
 import com.google.common.collect.ListMultimap;
 import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReplacedFiles;
 import io.heliograph.server.config.ConfigException;
-import io.heliograph.server.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ record LoseFile(Mishap mishap, String kinds, int choice, boolean isRunning) impl
       mishap.undo(root.resolve(name), older.resolve(name), saved.resolve(name));
       world.start();
     }
-    FileLinks.deleteTree(root.resolve(DataDirectory.REPLACED));
+    FileLinks.deleteTree(root.resolve(ReplacedFiles.DIRECTORY));
     awaitRecovery(world, mishap + " " + name);
   }
 

@@ -81,7 +81,7 @@ final class ExcerptLayout {
     bytes.order(ByteOrder.LITTLE_ENDIAN);
     for (int start = 0; start + HEADER_BYTES <= bytes.limit(); start += HEADER_BYTES) {
       if (bytes.getLong(start) == MAGIC && bytes.getInt(start + CRC_AT) == crc(bytes, start)) {
-        UnknownVersionException.check(path, bytes.getInt(start + VERSION_AT), VERSION, VERSION);
+        UnknownVersionException.check(path, bytes.getInt(start + VERSION_AT), VERSION);
         return new Header(
             new UUID(
                 bytes.getLong(start + INCARNATION_AT), bytes.getLong(start + INCARNATION_AT + 8)),

@@ -28,10 +28,7 @@ public final class SegmentLayout {
   /** "HGINGLOG". */
   static final long MAGIC = 0x474F_4C47_4E49_4748L;
 
-  /** Since version 2, frames may have a request ID and kinds other than export requests. */
   static final int VERSION = 2;
-
-  private static final int OLDEST_VERSION = 1;
 
   /**
    * Distance between the two copies of the header, so that one bad disk block cannot destroy both.
@@ -119,7 +116,7 @@ public final class SegmentLayout {
   }
 
   private static SegmentHeader decodeCopy(Path path, ByteBuffer bytes, int start) {
-    UnknownVersionException.check(path, bytes.getInt(start + VERSION_AT), OLDEST_VERSION, VERSION);
+    UnknownVersionException.check(path, bytes.getInt(start + VERSION_AT), VERSION);
     return new SegmentHeader(
         new UUID(bytes.getLong(start + INCARNATION_AT), bytes.getLong(start + INCARNATION_AT + 8)),
         bytes.getLong(start + SEQUENCE_AT),

@@ -43,8 +43,6 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
   private static final String CORRUPT_NAME = ".manifest.damaged";
 
   private static final int MAGIC = 0x4d535048;
-  private static final int VERSION_WITHOUT_LANES = 1;
-  private static final int VERSION_WITHOUT_TENANTS = 2;
   private static final int VERSION = 3;
   private static final int HEADER_LENGTH = 8;
   private static final int CHECKSUM_LENGTH = 4;
@@ -82,20 +80,13 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
   public void write(Path directory) {
     ByteOutput out = new ByteOutput(64 + notes.length);
     out.u32(MAGIC);
-    int version = oldestVersion();
-    out.u32(version);
+    out.u32(VERSION);
     out.varint(ends.positions().size());
     for (LogPosition end : ends.positions()) {
       out.varint(end.partition());
       out.varint(end.offset());
     }
-    if (version >= VERSION_WITHOUT_TENANTS) {
-      out.varint(lanes.rule().count());
-      out.varint(lanes.sinceOffset());
-    }
-    if (version == VERSION) {
-      lanes.encodeTenants(out);
-    }
+    lanes.encode(out);
     out.byteString(notes);
     out.u32(checksum(out.array(), out.length()));
     Path file = directory.resolve(NAME);
@@ -104,15 +95,6 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot write store manifest: " + file, e);
     }
-  }
-
-  /** The oldest version that holds the state, so that as many releases as possible can read it. */
-  private int oldestVersion() {
-    if (lanes.hasTenantState()) {
-      return VERSION;
-    }
-    boolean hasLanes = lanes.rule().count() > 1 || lanes.sinceOffset() > 0;
-    return hasLanes ? VERSION_WITHOUT_TENANTS : VERSION_WITHOUT_LANES;
   }
 
   /**
@@ -134,20 +116,13 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
       throw new CorruptFileException(file, 0, "invalid store manifest");
     }
     ByteInput in = new ByteInput(content, HEADER_LENGTH, end - HEADER_LENGTH);
-    long version = new ByteInput(content, 4).u32();
-    UnknownVersionException.check(file, version, VERSION_WITHOUT_LANES, VERSION);
+    UnknownVersionException.check(file, new ByteInput(content, 4).u32(), VERSION);
     try {
       List<LogPosition> ends = new ArrayList<>();
       for (int remaining = in.count(); remaining > 0; remaining--) {
         ends.add(new LogPosition(in.size(), in.varint()));
       }
-      LaneRouting lanes =
-          version == VERSION_WITHOUT_LANES
-              ? new LaneRouting(LaneRule.ONE, 0)
-              : new LaneRouting(LaneRule.all(in.size()), in.varint());
-      if (version == VERSION) {
-        lanes.decodeTenants(in);
-      }
+      LaneRouting lanes = LaneRouting.decode(in);
       return Optional.of(new StoreManifest(new LogEnds(ends), lanes, in.byteString()));
     } catch (CorruptBytesException | IllegalArgumentException e) {
       throw new CorruptFileException(file, 0, e);

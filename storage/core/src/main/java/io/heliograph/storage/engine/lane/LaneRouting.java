@@ -104,13 +104,10 @@ public final class LaneRouting {
     sinceOffset = offset;
   }
 
-  /** Whether the rule's count and offset do not suffice to restore this state. */
-  public boolean hasTenantState() {
-    return rule.followsLoad() || !tenants.isEmpty();
-  }
-
-  /** Writes the state besides the rule's count and offset. */
-  public void encodeTenants(ByteOutput out) {
+  /** Writes the state for the store's manifest. */
+  public void encode(ByteOutput out) {
+    out.varint(rule.count());
+    out.varint(sinceOffset);
     out.varint(rule.busyBytes());
     out.varint(tenants.size());
     tenants.forEach((name, tenant) -> {
@@ -121,11 +118,14 @@ public final class LaneRouting {
     });
   }
 
-  /** Reads the output of {@link #encodeTenants}. */
-  public void decodeTenants(ByteInput in) {
-    rule = new LaneRule(rule.count(), in.varint());
+  /** Reads the output of {@link #encode}. */
+  public static LaneRouting decode(ByteInput in) {
+    int count = in.size();
+    long sinceOffset = in.varint();
+    LaneRouting routing = new LaneRouting(new LaneRule(count, in.varint()), sinceOffset);
     for (int remaining = in.count(); remaining > 0; remaining--) {
-      tenants.put(in.string(), new Tenant(in.size(), in.varint(), TenantLoad.decode(in)));
+      routing.tenants.put(in.string(), new Tenant(in.size(), in.varint(), TenantLoad.decode(in)));
     }
+    return routing;
   }
 }

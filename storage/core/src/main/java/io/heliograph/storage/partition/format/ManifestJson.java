@@ -29,16 +29,13 @@ import java.util.zip.CRC32C;
  */
 public final class ManifestJson {
 
-  private static final int VERSION = 1;
-
-  /** The version of a stub's manifest. Releases without object store support reject it. */
-  private static final int STUB_VERSION = 2;
-
-  /**
-   * The version of a thinned partition's manifest, local or stub. Releases that would count its
-   * remaining rows as all rows reject it.
+  /*
+   * The member "version" tells which optional members a manifest has. Stubs and objects contain
+   * manifests, so these numbers never change.
    */
-  private static final int THINNED_VERSION = 3;
+  private static final int LOCAL = 1;
+  private static final int STUB = 2;
+  private static final int THINNED = 3;
 
   private static final String CLOSING = "\n}";
   private static final String CHECKSUM = ",\n  \"crc32c\" : ";
@@ -52,7 +49,7 @@ public final class ManifestJson {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(out).useDefaultPrettyPrinter()) {
       json.writeStartObject();
-      json.writeNumberField("version", version(manifest));
+      json.writeNumberField("version", kind(manifest));
       json.writeNumberField("partitionFormat", PartitionState.FORMAT_VERSION);
       json.writeNumberField("pageFileFormat", PageFileLayout.VERSION);
       json.writeStringField("signal", manifest.signal());
@@ -83,11 +80,11 @@ public final class ManifestJson {
     return withChecksum(Arrays.copyOf(object, object.length - CLOSING.length()));
   }
 
-  private static int version(PartitionManifest manifest) {
+  private static int kind(PartitionManifest manifest) {
     if (manifest.thinned().isPresent()) {
-      return THINNED_VERSION;
+      return THINNED;
     }
-    return manifest.remote().isPresent() ? STUB_VERSION : VERSION;
+    return manifest.remote().isPresent() ? STUB : LOCAL;
   }
 
   private static void writeThinned(Thinned thinned, JsonGenerator json) throws IOException {
@@ -138,10 +135,9 @@ public final class ManifestJson {
     verifyChecksum(content);
     Map<String, String> members = new HashMap<>();
     List<PartitionManifest.FileEntry> files = new ArrayList<>();
-    long version;
     try (JsonParser json = JSON.createParser(content)) {
       require(json.nextToken(), JsonToken.START_OBJECT);
-      version = readVersion(file, json);
+      checkVersion(file, json);
       while (json.nextToken() == JsonToken.FIELD_NAME) {
         String name = json.currentName();
         if (json.nextToken() == JsonToken.START_ARRAY) {
@@ -154,15 +150,14 @@ public final class ManifestJson {
     } catch (IOException e) {
       throw new IllegalArgumentException("manifest: " + e.getMessage(), e);
     }
-    return manifest(members, files, version);
+    return manifest(members, files);
   }
 
-  /** Reads the version first, because the remaining members may differ between versions. */
-  private static long readVersion(Path file, JsonParser json) throws IOException {
+  /** Checks the version first, because the remaining members may differ between versions. */
+  private static void checkVersion(Path file, JsonParser json) throws IOException {
     require(json.nextToken(), JsonToken.FIELD_NAME);
     require(json.nextToken(), JsonToken.VALUE_NUMBER_INT);
-    UnknownVersionException.check(file, json.getLongValue(), VERSION, THINNED_VERSION);
-    return json.getLongValue();
+    UnknownVersionException.checkNotNewer(file, json.getLongValue(), THINNED);
   }
 
   private static void readFiles(JsonParser json, List<PartitionManifest.FileEntry> files)
@@ -187,8 +182,7 @@ public final class ManifestJson {
   }
 
   private static PartitionManifest manifest(
-      Map<String, String> members, List<PartitionManifest.FileEntry> files, long version) {
-    boolean isStub = version == STUB_VERSION || members.containsKey("object");
+      Map<String, String> members, List<PartitionManifest.FileEntry> files) {
     PartitionState state =
         new PartitionState(
             number(members, "endOffset"),
@@ -212,10 +206,10 @@ public final class ManifestJson {
         state,
         number(members, "sealedUnixNanos"),
         files,
-        isStub
+        members.containsKey("object")
             ? Optional.of(new RemoteObject(text(members, "object"), number(members, "objectBytes")))
             : Optional.empty(),
-        version == THINNED_VERSION ? Optional.of(thinned(members)) : Optional.empty());
+        members.containsKey("thinnedRows") ? Optional.of(thinned(members)) : Optional.empty());
   }
 
   private static Thinned thinned(Map<String, String> members) {

@@ -25,10 +25,8 @@ public final class PageFileLayout {
 
   public static final String FILE_NAME = "pages";
 
+  /** That of its pages. Each version has only added features. */
   static final int VERSION = 3;
-
-  /** The oldest readable file version. */
-  private static final int OLDEST_VERSION = 1;
 
   public static final int FILE_HEADER_LENGTH = 32;
   public static final int FRAME_HEADER_LENGTH = 16;
@@ -57,7 +55,7 @@ public final class PageFileLayout {
    */
   static void checkFileHeader(Path file, ByteBuffer header, PartitionId id) {
     ByteBuffer in = checkMagicAndChecksum(header, FILE_HEADER_LENGTH, FILE_MAGIC, "file header");
-    UnknownVersionException.check(file, in.getShort(4), OLDEST_VERSION, VERSION);
+    UnknownVersionException.checkNotNewer(file, in.getShort(4), VERSION);
     PartitionId found = new PartitionId(in.getInt(8), in.getLong(16));
     checkArgument(
         found.equals(id), "page file belongs to another partition: %s (expected: %s)", found, id);

@@ -40,6 +40,12 @@ public record PartitionManifest(
     files = List.copyOf(files);
   }
 
+  /** The same partition, with converted files. */
+  public PartitionManifest withFiles(List<FileEntry> converted) {
+    return new PartitionManifest(
+        signal, tenant, id, state, sealedUnixNanos, converted, remote, thinned);
+  }
+
   /** The size of all files, local or evicted. */
   public long sizeBytes() {
     return remote

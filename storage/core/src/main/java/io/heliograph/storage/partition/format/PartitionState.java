@@ -33,12 +33,6 @@ public record PartitionState(
   /** Version of the partition as a whole: directory, page file, index and this state. */
   static final int FORMAT_VERSION = 5;
 
-  /** The oldest readable version. */
-  private static final int OLDEST_VERSION = 3;
-
-  /** The compression ratio assumed for version 3, which did not count the payloads' bytes. */
-  private static final int COMPRESSION = 10;
-
   private static final String FORMAT = "format";
   private static final String END = "log.end";
   private static final String LENGTH = "pages.length";
@@ -137,8 +131,7 @@ public record PartitionState(
    * @throws UnknownVersionException if another version of the program wrote it
    */
   public static PartitionState ofUserData(Path index, Map<String, String> data) {
-    long version = number(data, FORMAT);
-    UnknownVersionException.check(index, version, OLDEST_VERSION, FORMAT_VERSION);
+    UnknownVersionException.check(index, number(data, FORMAT), FORMAT_VERSION);
     return new PartitionState(
         number(data, END),
         number(data, LENGTH),
@@ -147,7 +140,7 @@ public record PartitionState(
         number(data, ROWS),
         number(data, TIME_MIN),
         number(data, TIME_MAX),
-        version == OLDEST_VERSION ? uncountedFrames(data) : frames(data),
+        frames(data),
         Boolean.parseBoolean(data.get(CLOSED)));
   }
 
@@ -157,12 +150,6 @@ public record PartitionState(
         number(data, RECEIVED_FIRST),
         number(data, RECEIVED_LAST),
         number(data, PAYLOAD_BYTES));
-  }
-
-  private static PartitionFrames uncountedFrames(Map<String, String> data) {
-    long first = number(data, RECEIVED_FIRST);
-    return new PartitionFrames(
-        first, first, number(data, RECEIVED_LAST), COMPRESSION * number(data, LENGTH));
   }
 
   private static long number(Map<String, String> data, String name) {

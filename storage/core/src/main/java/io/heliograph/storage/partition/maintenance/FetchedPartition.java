@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -62,20 +64,36 @@ public final class FetchedPartition implements AutoCloseable {
     PartitionManifest manifest = evicted.packedManifest();
     Files.createDirectory(directory.resolve(LivePartition.INDEX));
     Files.createDirectory(directory.resolve(Thinned.ROLLUPS));
+    List<PartitionManifest.FileEntry> files = new ArrayList<>();
     long offset = 0;
     for (PartitionManifest.FileEntry entry : manifest.files()) {
       ReadableFile file = new FilePart(evicted.data(), offset, entry.sizeBytes());
-      try (OutputStream out = Files.newOutputStream(fileOf(directory, entry.name()))) {
-        FileChunks.Sink writing =
-            (chunk, length) -> {
-              progress.run();
-              out.write(chunk, 0, length);
-            };
-        PartitionFiles.check(file, entry, FileChunks.read(file, writing));
-      }
+      Path copy = fileOf(directory, entry.name());
+      PartitionFiles.check(file, entry, write(file, copy, progress));
+      ReadableFile converted =
+          entry.name().startsWith(Thinned.ROLLUPS + "/") ? evicted.converted(file) : file;
+      files.add(
+          converted.equals(file)
+              ? entry
+              : new PartitionManifest.FileEntry(
+                  entry.name(), converted.sizeBytes(), write(converted, copy, progress)));
       offset += entry.sizeBytes();
     }
-    Files.write(directory.resolve(PartitionManifest.FILE_NAME), ManifestJson.write(manifest));
+    Files.write(
+        directory.resolve(PartitionManifest.FILE_NAME),
+        ManifestJson.write(manifest.withFiles(files)));
+  }
+
+  /** Returns the checksum. */
+  private static int write(ReadableFile file, Path copy, Runnable progress) throws IOException {
+    try (OutputStream out = Files.newOutputStream(copy)) {
+      return FileChunks.read(
+          file,
+          (chunk, length) -> {
+            progress.run();
+            out.write(chunk, 0, length);
+          });
+    }
   }
 
   /** Names come from the object store, so they are checked against path traversal. */
