@@ -168,13 +168,15 @@ output_to_a_file_has_no_terminal() {
 test_that "a result that goes to a file is not fitted to a terminal" output_to_a_file_has_no_terminal
 
 bench_is_told_how_the_server_starts() {
-  heliograph bench jmh --quick >"$work/out"
-  [ "$(tail -n 3 "$work/out" | tr '\n' '|')" = "io.heliograph.evaluation.Evaluation|jmh|--quick|" ] &&
+  heliograph bench interfaces --quick >"$work/out"
+  [ "$(tail -n 3 "$work/out" | tr '\n' '|')" = "io.heliograph.evaluation.Evaluation|interfaces|--quick|" ] &&
     command_file=$(sed -n 's/^-Dheliograph.bench.server-command=//p' "$work/out") &&
     [ "$(head -n 1 "$command_file")" = "$work/jdk 25/bin/java" ] &&
-    [ "$(tail -n 1 "$command_file")" = io.heliograph.server.Heliograph ]
+    [ "$(tail -n 1 "$command_file")" = io.heliograph.server.Heliograph ] &&
+    command_file=$(sed -n 's/^-Dheliograph.bench.cli-command=//p' "$work/out") &&
+    [ "$(tail -n 1 "$command_file")" = io.heliograph.cli.HeliographCli ]
 }
-test_that "bench receives the server's command line" bench_is_told_how_the_server_starts
+test_that "bench receives the command lines of the server and the CLI" bench_is_told_how_the_server_starts
 
 java_options_come_last() {
   HELIOGRAPH_JAVA_OPTS="-Xmx2g -Xint" heliograph run >"$work/out"

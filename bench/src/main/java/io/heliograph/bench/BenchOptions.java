@@ -55,15 +55,10 @@ public final class BenchOptions {
   private @Nullable Path work;
 
   @Option(
-      names = {"--third-party", "--shared"},
+      names = "--third-party",
       paramLabel = "DIR",
       description = "third-party data sets, as CONTRIBUTING.md lists them")
   private @Nullable Path thirdParty;
-
-  @Option(
-      names = "--built-in-data",
-      description = "use the built-in generator even if otlpload is available")
-  private boolean isBuiltIn;
 
   @Option(names = "--no-wait", description = "start even if the machine is busy")
   private boolean skipsWait;
@@ -94,11 +89,20 @@ public final class BenchOptions {
 
   /** Reads the server's command line from the file that the launcher wrote. */
   public static ServerCommandLine server() throws IOException {
-    String file = System.getProperty("heliograph.bench.server-command");
+    return new ServerCommandLine(launcherCommand("server"));
+  }
+
+  /** Reads the CLI's command line, without a subcommand, from the file that the launcher wrote. */
+  static List<String> cli() throws IOException {
+    return launcherCommand("cli");
+  }
+
+  private static List<String> launcherCommand(String program) throws IOException {
+    String file = System.getProperty("heliograph.bench." + program + "-command");
     if (file == null) {
-      throw new IllegalStateException("no server command: run with ./heliograph bench");
+      throw new IllegalStateException("no " + program + " command: run with ./heliograph bench");
     }
-    return ServerCommandLine.read(Path.of(file));
+    return Files.readAllLines(Path.of(file));
   }
 
   /** Returns an empty directory with this name, on the disk under test. */
@@ -114,7 +118,7 @@ public final class BenchOptions {
     return Files.createDirectories(base.toAbsolutePath().resolve(name));
   }
 
-  /** Builds otlpload, for a command that has no other source of data. */
+  /** Builds otlpload. */
   Otlpload otlpload() throws IOException, InterruptedException {
     Path sources =
         Otlpload.find(root())
@@ -133,25 +137,11 @@ public final class BenchOptions {
     return Optional.ofNullable(thirdParty).map(Path::toAbsolutePath);
   }
 
-  /** Generates the data set, with timestamps that end now. */
-  DataSet dataSet() throws IOException, InterruptedException {
-    return dataSet(DataSetSize.FULL);
-  }
-
-  /** Generates a data set of the given size, or of the quick size in a quick run. */
-  DataSet dataSet(DataSetSize full) throws IOException, InterruptedException {
-    return dataSetOf(isQuick ? DataSetSize.QUICK : full);
-  }
-
-  /** Generates a data set of the given size, even in a quick run. */
-  DataSet dataSetOf(DataSetSize size) throws IOException, InterruptedException {
+  /** Generates a data set, with timestamps that end now. */
+  DataSet dataSet(DataSetSize size) throws IOException, InterruptedException {
     // Wait before the timestamps are fixed, or a long wait would make the data old.
     awaitIdleMachine();
-    Optional<Path> otlpload = isBuiltIn ? Optional.empty() : Otlpload.find(root());
-    if (otlpload.isEmpty() && !isBuiltIn) {
-      System.err.println("skipped: no otlpload with Go; the built-in generator makes the data");
-    }
-    return DataSet.make(workDirectory("data"), size, seed, otlpload);
+    return DataSet.make(otlpload(), workDirectory("data"), size, seed);
   }
 
   /** Waits until the machine is idle, and captures the environment of a run that starts then. */
@@ -173,17 +163,6 @@ public final class BenchOptions {
    */
   public void markPartial() {
     isPartial = true;
-  }
-
-  /**
-   * Writes each signal's section as the result NAME-SIGNAL. A run of one signal and a run of all
-   * therefore replace the same files.
-   */
-  void writeEach(String name, String title, RunEnvironment runEnvironment, List<Section> signals)
-      throws IOException {
-    for (Section signal : signals) {
-      write(name + "-" + signal.title(), title, runEnvironment, List.of(signal));
-    }
   }
 
   /** Writes a result's two files, prints the Markdown, and updates the README's table. */

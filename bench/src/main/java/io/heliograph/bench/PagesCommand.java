@@ -4,13 +4,11 @@ import io.heliograph.bench.data.RequestItemCount;
 import io.heliograph.bench.pages.Day;
 import io.heliograph.bench.pages.Documents;
 import io.heliograph.bench.pages.FirstLoads;
-import io.heliograph.bench.pages.FleetPages;
 import io.heliograph.bench.pages.Recording;
 import io.heliograph.bench.pages.Truth;
 import io.heliograph.bench.result.RunEnvironment;
 import io.heliograph.bench.result.Verdict;
 import io.heliograph.bench.server.ServerUnderTest;
-import io.heliograph.demo.fleet.FleetShape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +21,16 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** Opens every page of the UI over a day of data, or for a large fleet. */
+/** Opens every page of the UI over a day of data. */
 @Command(
     name = "pages",
     description =
-        "Every page of the UI in Chromium, over a day of data or for a large fleet. Exits with 1 if a page fails, shows a wrong total or misses a bound.",
+        "Every page of the UI in Chromium, over a day of data. Exits with 1 if a page fails, shows a wrong total or misses a bound.",
     mixinStandardHelpOptions = true)
 final class PagesCommand implements Callable<Integer> {
 
@@ -59,25 +59,34 @@ final class PagesCommand implements Callable<Integer> {
     private Instant to = Instant.EPOCH;
   }
 
+  /** Parses a count such as {@code 10M}. */
+  static final class ItemsConverter implements ITypeConverter<RequestItemCount> {
+    @Override
+    public RequestItemCount convert(String value) {
+      try {
+        return RequestItemCount.parse(value);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
+  }
+
   @Mixin private BenchOptions options = new BenchOptions();
 
   @ArgGroup(exclusive = false)
   private @Nullable Filled filled;
 
-  @ArgGroup(exclusive = false)
-  private @Nullable FleetOptions fleet;
-
   @Option(
       names = "--traces",
       paramLabel = "N",
-      converter = GrowthCommand.ItemsConverter.class,
+      converter = ItemsConverter.class,
       description = "traces of 30 spans to send, or that --data-dir has (2880k)")
   private @Nullable RequestItemCount traces;
 
   @Option(
       names = "--records",
       paramLabel = "N",
-      converter = GrowthCommand.ItemsConverter.class,
+      converter = ItemsConverter.class,
       description = "log records to send, or that --data-dir has (36M)")
   private @Nullable RequestItemCount records;
 
@@ -96,9 +105,6 @@ final class PagesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (fleet != null) {
-      return measureFleet(fleet);
-    }
     Truth standard = options.isQuick() ? QUICK : FULL;
     Truth size =
         new Truth(
@@ -123,34 +129,6 @@ final class PagesCommand implements Callable<Integer> {
         "pages: to use this data again, pass --data-dir %s --from %s --to %s --traces %d --records %d%n",
         data, day.from(), day.to(), day.truth().traces(), day.truth().records());
     return measure(data, day, "from otlpload, seed " + options.seed());
-  }
-
-  private int measureFleet(FleetOptions chosen) throws IOException, InterruptedException {
-    if (filled != null || traces != null || records != null) {
-      throw new IllegalArgumentException(
-          "--fleet generates its own data; omit --data-dir, --traces and --records");
-    }
-    if (!chosen.isFullSize()) {
-      options.markPartial();
-    }
-    FleetShape shape = chosen.shape(options);
-    Duration history = chosen.history(options);
-    RunEnvironment environment =
-        options.runEnvironment(
-            "%d minutes of %d simulated services, seed %d"
-                .formatted(history.toMinutes(), shape.services(), shape.seed()));
-    Verdict verdict =
-        new FleetPages(
-                BenchOptions.server(),
-                options.workDirectory("pages-fleet"),
-                serverOptions(),
-                options.chromium("pages-fleet"),
-                history,
-                chosen.exceptions(),
-                options.isQuick())
-            .measure(shape);
-    options.write("pages-fleet", "Every page of a large fleet", environment, verdict.sections());
-    return verdict.isMet() ? 0 : 1;
   }
 
   private List<String> serverOptions() {

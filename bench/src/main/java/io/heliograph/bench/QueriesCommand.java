@@ -4,7 +4,6 @@ import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Signal;
 import io.heliograph.bench.race.ClickHouse;
 import io.heliograph.bench.race.FleetRace;
-import io.heliograph.bench.race.PercentileRace;
 import io.heliograph.bench.race.QueryRace;
 import io.heliograph.bench.race.RaceOptions;
 import io.heliograph.bench.result.RunEnvironment;
@@ -21,17 +20,15 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures the latency of LogQL, TraceQL and PromQL queries against the peers. */
+/** Measures the latency of LogQL and TraceQL queries against the peers. */
 @Command(
     name = "queries",
-    description = "LogQL, TraceQL and PromQL against the peers on the PATH, on the same data.",
+    description = "LogQL and TraceQL against the peers on the PATH, on the same data.",
     mixinStandardHelpOptions = true)
 final class QueriesCommand implements Callable<Integer> {
 
-  private static final double QUICK_SHARE = 0.02;
-
   /** With less, some queries for quiet services would select nothing. */
-  private static final double QUICK_FLEET_SHARE = 0.2;
+  private static final double QUICK_SHARE = 0.2;
 
   @Mixin private BenchOptions options = new BenchOptions();
 
@@ -39,7 +36,7 @@ final class QueriesCommand implements Callable<Integer> {
       names = "--signal",
       paramLabel = "NAME",
       split = ",",
-      defaultValue = "logs,traces,metrics",
+      defaultValue = "logs,traces",
       description = "signals to measure (${DEFAULT-VALUE})")
   private List<Signal> signals = new ArrayList<>();
 
@@ -47,7 +44,7 @@ final class QueriesCommand implements Callable<Integer> {
       names = "--scale",
       paramLabel = "FACTOR",
       defaultValue = "1",
-      description = "1 is 4 million log records, 3.6 million spans and 50,000 series")
+      description = "multiplies the duration of the data, which is 30 s")
   private double scale;
 
   @Option(
@@ -74,30 +71,25 @@ final class QueriesCommand implements Callable<Integer> {
   @Option(
       names = "--clickhouse",
       paramLabel = "PYTHON",
-      description = "a Python with the chdb package; adds ClickHouse for logs and traces")
+      description = "a Python with the chdb package; adds ClickHouse")
   private Optional<Path> python = Optional.empty();
 
   @Option(
-      names = "--percentiles",
-      description = "instead, exact percentiles of spans against estimates and ClickHouse")
-  private boolean isOfPercentiles;
-
-  @Option(
       names = "--fleet",
-      description = "instead, logs and traces of 600 services at the full rate; scale 1 is 30 s")
+      required = true,
+      description = "the data: logs and traces of 600 services at the full rate")
   private boolean isOfFleet;
 
   @Override
   public Integer call() throws Exception {
-    if (isOfFleet && (isOfPercentiles || signals.equals(List.of(Signal.METRICS)))) {
-      System.err.println(
-          "--fleet runs only its own queries of logs and traces: omit --percentiles and --signal metrics");
+    if (signals.contains(Signal.METRICS)) {
+      System.err.println("--signal metrics: use 'heliograph bench kubernetes' to measure PromQL");
       return ExitCode.USAGE;
     }
     RaceOptions race =
         options.isQuick()
             ? new RaceOptions(
-                scale * (isOfFleet ? QUICK_FLEET_SHARE : QUICK_SHARE),
+                scale * QUICK_SHARE,
                 options.seed(),
                 only,
                 Duration.ZERO,
@@ -121,28 +113,12 @@ final class QueriesCommand implements Callable<Integer> {
     if (!only.isEmpty()) {
       options.markPartial();
     }
-    if (isOfPercentiles) {
-      options.write(
-          "percentiles",
-          "Exact percentiles",
-          runEnvironment,
-          new PercentileRace(queries).run(directory(Signal.TRACES, scaleText)));
-      return 0;
-    }
     boolean hasEqualValues = true;
     for (Signal signal : signals) {
-      if (!isOfFleet) {
-        write(
-            signal,
-            scaleText,
-            runEnvironment,
-            queries.run(signal, isHeldOut, directory(signal, scaleText)));
-      } else if (signal != Signal.METRICS) {
         FleetRace.Results results =
             new FleetRace(queries, race, signal).run(isHeldOut, directory(signal, scaleText));
         write(signal, scaleText, runEnvironment, results.tables());
         hasEqualValues &= results.hasEqualValues();
-      }
     }
     return hasEqualValues ? 0 : 1;
   }

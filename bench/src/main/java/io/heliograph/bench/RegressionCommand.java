@@ -4,7 +4,7 @@ import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.DataSetSize;
 import io.heliograph.bench.data.RequestFile;
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.ReleaseCostBench;
+import io.heliograph.bench.server.ReleaseCostBench;
 import io.heliograph.bench.process.DirectoryTree;
 import io.heliograph.bench.process.ReleaseBuild;
 import io.heliograph.bench.process.ServerCommandLine;
@@ -24,14 +24,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "regression",
     description =
-        "Ingest CPU per item beside the last release. Exits with 1 if it rose by over a tenth.",
+        "Ingest CPU and disk per item beside the last release. Exits with 1 if the CPU rose by over a tenth.",
     mixinStandardHelpOptions = true)
 final class RegressionCommand implements Callable<Integer> {
 
   /** One turn of a server, which takes a few seconds. */
-  private static final DataSetSize PASS = new DataSetSize(6_000, 200_000, 8_000, 60);
+  private static final DataSetSize PASS = new DataSetSize(6_000, 200_000, 8_000, 60, 40);
 
-  private static final int REQUEST_ITEMS = 40;
+  private static final DataSetSize QUICK_PASS = new DataSetSize(3_000, 100_000, 8_000, 25, 40);
   private static final Duration PHASE = Duration.ofSeconds(40);
   private static final Duration QUICK_PHASE = Duration.ofMillis(500);
 
@@ -52,9 +52,7 @@ final class RegressionCommand implements Callable<Integer> {
     }
     Path root = BenchOptions.root();
     String commit = release == null ? ReleaseBuild.last(root) : release;
-    DataSet data =
-        options.dataSetOf(
-            (options.isQuick() ? DataSetSize.QUICK : PASS).inRequestsOf(REQUEST_ITEMS));
+    DataSet data = options.dataSet(options.isQuick() ? QUICK_PASS : PASS);
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
     ServerCommandLine released =
         ReleaseBuild.server(root, commit, options.keptDirectory("release"));

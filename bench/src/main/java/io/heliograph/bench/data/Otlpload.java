@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,27 +35,6 @@ public final class Otlpload {
     Path sources = root.resolve("bench/otlpload");
     boolean isUsable = Files.exists(sources.resolve("main.go")) && Programs.isOnPath("go");
     return isUsable ? Optional.of(sources) : Optional.empty();
-  }
-
-  static void generate(Path sources, Path directory, DataSetSize size, long seed)
-      throws IOException, InterruptedException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "gen",
-                "-seed=" + seed,
-                "-traces=" + size.traces(),
-                "-logs=" + size.logRecords(),
-                "-series=" + size.series(),
-                "-samples-per-series=" + size.pointsOfSeries(),
-                "-out=" + directory));
-    if (size.requestItems().isPresent()) {
-      int items = size.requestItems().getAsInt();
-      command.add("-batch=" + items);
-      command.add("-metric-batch=" + items);
-      command.add("-batch-delay=" + DataSet.SPAN.toSeconds() + "s");
-    }
-    build(sources, directory).run(command);
   }
 
   /** Reads the manifest of a generated data set. */

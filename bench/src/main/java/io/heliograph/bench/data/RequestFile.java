@@ -29,15 +29,11 @@ public final class RequestFile implements Requests {
   private final Signal signal;
   private final MemorySegment bytes;
   private final List<Entry> entries;
-  private final long items;
-  private final long payloadBytes;
 
   private RequestFile(Signal signal, MemorySegment bytes, List<Entry> entries) {
     this.signal = signal;
     this.bytes = bytes;
     this.entries = entries;
-    this.items = entries.stream().mapToLong(Entry::items).sum();
-    this.payloadBytes = entries.stream().mapToLong(Entry::length).sum();
   }
 
   /** Maps the file and indexes its requests. */
@@ -125,15 +121,5 @@ public final class RequestFile implements Requests {
   @Override
   public int resource(int index) {
     return entries.get(index).resource();
-  }
-
-  /** Returns the total number of valid items. */
-  public long items() {
-    return items;
-  }
-
-  /** Returns the total size of the requests. */
-  public long payloadBytes() {
-    return payloadBytes;
   }
 }

@@ -4,15 +4,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A store size, in items, at which to measure. Immutable.
+ * A number of items in an option. Immutable.
  *
  * @param items a positive count
  */
-public record RequestItemCount(long items) implements Comparable<RequestItemCount> {
+public record RequestItemCount(long items) {
 
   private static final long THOUSAND = 1_000;
   private static final long MILLION = 1_000_000;
-  private static final Pattern TEXT = Pattern.compile("([1-9][0-9]{0,9}) ?([kM]?)");
+  private static final Pattern TEXT = Pattern.compile("([1-9][0-9]{0,9})([kM]?)");
 
   /**
    * Parses a count such as {@code 500k} or {@code 10M}.
@@ -32,22 +32,5 @@ public record RequestItemCount(long items) implements Comparable<RequestItemCoun
           default -> 1;
         };
     return new RequestItemCount(Long.parseLong(matcher.group(1)) * factor);
-  }
-
-  @Override
-  public int compareTo(RequestItemCount other) {
-    return Long.compare(items, other.items);
-  }
-
-  /**
-   * {@inheritDoc} The format is human-readable, such as {@code 10 M}, and {@link #parse} accepts
-   * it.
-   */
-  @Override
-  public String toString() {
-    if (items % MILLION == 0) {
-      return items / MILLION + " M";
-    }
-    return items % THOUSAND == 0 ? items / THOUSAND + " k" : Long.toString(items);
   }
 }

@@ -7,16 +7,14 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Rewrites a request so that its items look new. It shifts timestamps, changes trace and span IDs,
- * and optionally changes identifiers in the strings of spans and log records. Lengths stay the
- * same, so the bytes are overwritten in place. Relationships, such as the points of one series, are
- * preserved. Immutable.
+ * Rewrites a request so that its items look new. It shifts timestamps, and changes trace and span
+ * IDs. Lengths stay the same, so the bytes are overwritten in place. Relationships, such as the
+ * points of one series, are preserved. Immutable.
  *
  * @param key the value to XOR with IDs; 0 leaves them unchanged
  * @param shiftNanos the amount to add to timestamps
- * @param isOfTexts whether to rewrite identifiers in strings, which is the most expensive part
  */
-public record RequestRewriter(long key, long shiftNanos, boolean isOfTexts) {
+public record RequestRewriter(long key, long shiftNanos) {
 
   /** The fractional part of the golden ratio, whose multiples vary in all bit positions. */
   private static final long KEY_STEP = 0x9E3779B97F4A7C15L;
@@ -24,14 +22,11 @@ public record RequestRewriter(long key, long shiftNanos, boolean isOfTexts) {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /** The minimum number of consecutive hexadecimal digits that counts as an identifier. */
-  private static final int IDENTIFIER_DIGITS = 6;
-
   private static final int NO_EXEMPLARS = 0;
 
   /** Gives each pass over the requests unique IDs. The first pass keeps the original IDs. */
-  public static RequestRewriter ofPass(int pass, long shiftNanos, boolean isOfTexts) {
-    return new RequestRewriter(KEY_STEP * pass, shiftNanos, isOfTexts);
+  public static RequestRewriter ofPass(int pass, long shiftNanos) {
+    return new RequestRewriter(KEY_STEP * pass, shiftNanos);
   }
 
   /** Rewrites an export request in place. */
@@ -70,7 +65,6 @@ public record RequestRewriter(long key, long shiftNanos, boolean isOfTexts) {
       switch (fields.tag()) {
         case OtlpTag.Span.TRACE_ID, OtlpTag.Span.SPAN_ID, OtlpTag.Span.PARENT_SPAN_ID -> id(fields);
         case OtlpTag.Span.START_TIME_UNIX_NANO, OtlpTag.Span.END_TIME_UNIX_NANO -> time(fields);
-        case OtlpTag.Span.ATTRIBUTES -> attribute(fields);
         case OtlpTag.Span.EVENTS -> event(fields);
         case OtlpTag.Span.LINKS -> link(fields);
         default -> {}
@@ -103,8 +97,6 @@ public record RequestRewriter(long key, long shiftNanos, boolean isOfTexts) {
         case OtlpTag.LogRecord.TRACE_ID, OtlpTag.LogRecord.SPAN_ID -> id(fields);
         case OtlpTag.LogRecord.TIME_UNIX_NANO, OtlpTag.LogRecord.OBSERVED_TIME_UNIX_NANO ->
             time(fields);
-        case OtlpTag.LogRecord.BODY -> body(fields);
-        case OtlpTag.LogRecord.ATTRIBUTES -> attribute(fields);
         default -> {}
       }
     }
@@ -159,45 +151,6 @@ public record RequestRewriter(long key, long shiftNanos, boolean isOfTexts) {
     }
   }
 
-  private void body(WireCursor message) {
-    if (isOfTexts) {
-      value(message);
-    }
-  }
-
-  private void attribute(WireCursor message) {
-    if (isOfTexts) {
-      keyValue(message);
-    }
-  }
-
-  private void keyValue(WireCursor message) {
-    WireCursor fields = fieldsOf(message);
-    while (fields.nextField()) {
-      if (fields.tag() == OtlpTag.KeyValue.VALUE) {
-        value(fields);
-      }
-    }
-  }
-
-  private void value(WireCursor message) {
-    WireCursor fields = fieldsOf(message);
-    while (fields.nextField()) {
-      switch (fields.tag()) {
-        case OtlpTag.AnyValue.STRING_VALUE -> text(fields);
-        case OtlpTag.AnyValue.KVLIST_VALUE -> keyValueList(fields);
-        default -> {}
-      }
-    }
-  }
-
-  private void keyValueList(WireCursor message) {
-    WireCursor fields = fieldsOf(message);
-    while (fields.nextField()) {
-      keyValue(fields);
-    }
-  }
-
   private void id(WireCursor field) {
     byte[] array = field.array();
     for (int at = field.offset(); at + Long.BYTES <= field.end(); at += Long.BYTES) {
@@ -209,37 +162,6 @@ public record RequestRewriter(long key, long shiftNanos, boolean isOfTexts) {
     long unixNanos = field.fixed64();
     if (unixNanos != 0) {
       LONG.set(field.array(), field.end() - Long.BYTES, unixNanos + shiftNanos);
-    }
-  }
-
-  /** Rewrites the identifiers in a string. In these data sets, identifiers are hexadecimal. */
-  private void text(WireCursor field) {
-    byte[] array = field.array();
-    int end = field.end();
-    int start = field.offset();
-    boolean hasLetter = false;
-    boolean hasNumeral = false;
-    for (int at = start; at <= end; at++) {
-      byte next = at < end ? array[at] : 0;
-      boolean isNumeral = next >= '0' && next <= '9';
-      if (isNumeral || (next >= 'a' && next <= 'f')) {
-        hasNumeral |= isNumeral;
-        hasLetter |= !isNumeral;
-        continue;
-      }
-      if (hasLetter && hasNumeral && at - start >= IDENTIFIER_DIGITS) {
-        identifier(array, start, at);
-      }
-      start = at + 1;
-      hasLetter = false;
-      hasNumeral = false;
-    }
-  }
-
-  private void identifier(byte[] array, int start, int end) {
-    for (int at = start; at < end; at++) {
-      int digit = Character.digit(array[at], 16) ^ (int) ((key >>> (4 * (at - start))) & 0xF);
-      array[at] = (byte) Character.forDigit(digit, 16);
     }
   }
 }

@@ -13,31 +13,21 @@ public final class Traffic {
   /** The age of the first data points. They reach the present after a few hundred passes. */
   private static final Duration FIRST_AGE = Duration.ofDays(9);
 
-  /** Shifts the spans of a newly generated data set 30 to 60 minutes into the future. */
+  /**
+   * Shifts the spans of a newly generated data set 30 to 60 minutes into the future. With the
+   * file's own times, most spans of each pass after the first are too old for span metrics, and the
+   * server skips that work. Spans that end in the future are counted at the time of their arrival,
+   * as live spans are.
+   */
   private static final Duration SPAN_LEAD = DataSet.SPAN.multipliedBy(2);
 
   private final RequestFile file;
-  private final Duration spanShift;
 
   /** The number of passes that have been started. */
   private final AtomicInteger started = new AtomicInteger();
 
   public Traffic(RequestFile file) {
-    this(file, Duration.ZERO);
-  }
-
-  private Traffic(RequestFile file, Duration spanShift) {
     this.file = file;
-    this.spanShift = spanShift;
-  }
-
-  /**
-   * Traffic in which no span is late. With the file's own times, most spans of each pass after the
-   * first are too old for span metrics, and the server skips that work. Spans that end in the
-   * future are counted at the time of their arrival, as live spans are.
-   */
-  public static Traffic withoutLateSpans(RequestFile file) {
-    return new Traffic(file, SPAN_LEAD);
   }
 
   public Signal signal() {
@@ -72,14 +62,14 @@ public final class Traffic {
       int pass = firstPass + retrievals.getAndIncrement(index);
       started.accumulateAndGet(pass + 1, Math::max);
       byte[] request = file.request(index);
-      RequestRewriter.ofPass(pass, shiftNanos(pass), false).apply(file.signal(), request);
+      RequestRewriter.ofPass(pass, shiftNanos(pass)).apply(file.signal(), request);
       return request;
     }
 
     private long shiftNanos(int pass) {
       return switch (file.signal()) {
         case METRICS -> DataSet.SPAN.multipliedBy(pass + 1L).minus(FIRST_AGE).toNanos();
-        case TRACES -> spanShift.toNanos();
+        case TRACES -> SPAN_LEAD.toNanos();
         case LOGS -> 0;
       };
     }

@@ -1,6 +1,5 @@
 package io.heliograph.bench.firm;
 
-import io.heliograph.bench.kafka.Brokers;
 import io.heliograph.bench.pages.Chromium;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.result.Verdict;

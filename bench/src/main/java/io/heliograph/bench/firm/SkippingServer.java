@@ -2,7 +2,6 @@ package io.heliograph.bench.firm;
 
 import com.google.common.collect.Comparators;
 import io.heliograph.base.time.ServerClock;
-import io.heliograph.bench.shards.ServerHost;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.foreign.Arena;
@@ -18,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A server whose clocks the driver can move ahead, by writing an offset to a file that both have
@@ -76,8 +77,23 @@ public final class SkippingServer implements ServerClock {
             .skip(1)
             .map(option -> option.replaceFirst("^--(set=)?", "").split("=", 2))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    try (AutoCloseable _ = ServerHost.open(settings, new SkippingServer(Path.of(arguments[0])))) {
+    try (AutoCloseable _ = open(settings, new SkippingServer(Path.of(arguments[0])))) {
       System.in.transferTo(OutputStream.nullOutputStream());
     }
+  }
+
+  /** Starts a server in this JVM. Uses reflection, because no module depends on the server. */
+  private static AutoCloseable open(Map<String, String> keys, ServerClock clock)
+      throws ReflectiveOperationException {
+    Class<?> settings = Class.forName("io.heliograph.server.config.Settings");
+    Object resolved =
+        settings
+            .getMethod("resolve", Optional.class, Map.class, Map.class)
+            .invoke(null, Optional.empty(), Map.of(), keys);
+    return (AutoCloseable)
+        Class.forName("io.heliograph.server.HeliographServer")
+            .getMethod(
+                "start", settings, UnaryOperator.class, ServerClock.class, UnaryOperator.class)
+            .invoke(null, resolved, UnaryOperator.identity(), clock, UnaryOperator.identity());
   }
 }

@@ -2,7 +2,6 @@ package io.heliograph.bench.fullload;
 
 import com.sun.net.httpserver.HttpServer;
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.Probe;
 import io.heliograph.bench.load.OtlpTarget;
 import io.heliograph.bench.server.ServerUnderTest;
 import java.io.IOException;
@@ -71,7 +70,7 @@ final class AlertProbe implements AutoCloseable {
     long startNanos = System.nanoTime();
     try (OtlpTarget target = server.httpTarget()) {
       for (int span = 1; span <= SPANS_MAX; span++) {
-        var _ = target.send(Signal.TRACES, new Probe(Signal.TRACES, span).failedSpan(), 0);
+        var _ = target.send(Signal.TRACES, new Probe(span).failedSpan(), 0);
         if (notified.await(1, TimeUnit.SECONDS)) {
           return (System.nanoTime() - startNanos) / 1e9;
         }

@@ -3,7 +3,6 @@ package io.heliograph.bench.fullload;
 import com.google.common.collect.Lists;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.Probe;
 import io.heliograph.bench.load.OtlpTarget;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
@@ -68,7 +67,7 @@ final class SpanProbes {
   }
 
   private static Probe probe(long index) {
-    return new Probe(Signal.TRACES, index + 1);
+    return new Probe(index + 1);
   }
 
   private static boolean isAcknowledged(OtlpTarget target, long index) throws InterruptedException {

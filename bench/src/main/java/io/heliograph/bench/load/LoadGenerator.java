@@ -5,6 +5,7 @@ import io.heliograph.bench.data.Signal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,35 +18,47 @@ import java.util.concurrent.Future;
  */
 public final class LoadGenerator {
 
+  private static final long RETRY_MILLIS = 20;
+
   private LoadGenerator() {}
 
   /**
-   * Sends the requests and waits for the last acknowledgement.
+   * Sends each request once, as fast as the target accepts them.
    *
+   * @param senders the number of concurrent requests
+   * @return the number of acknowledged items
    * @throws IOException if a request failed permanently
    */
-  public static LoadReport run(Requests requests, OtlpTarget target, LoadOptions options)
+  public static long run(Requests requests, OtlpTarget target, int senders)
       throws IOException, InterruptedException {
-    List<int[]> assignments = assignments(requests, options.senders());
-    SendPace pace = new SendPace(options, System.nanoTime());
-    List<Sender> senders = new ArrayList<>();
-    for (int senderIndex = 0; senderIndex < assignments.size(); senderIndex++) {
-      senders.add(new Sender(requests, target, senderIndex, assignments.get(senderIndex), pace));
+    List<Callable<Long>> tasks = new ArrayList<>();
+    for (int[] assigned : assignments(requests, senders)) {
+      int senderIndex = tasks.size();
+      tasks.add(() -> send(requests, assigned, target, senderIndex));
     }
-    long startNanos = System.nanoTime();
-    runAll(senders);
-    return Sender.report(senders, System.nanoTime() - startNanos);
-  }
-
-  private static void runAll(List<Sender> senders) throws IOException, InterruptedException {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("sender-", 0).factory())) {
-      for (Future<?> sender : threads.invokeAll(senders)) {
-        sender.get();
+      long items = 0;
+      for (Future<Long> sender : threads.invokeAll(tasks)) {
+        items += sender.get();
       }
+      return items;
     } catch (ExecutionException e) {
       throw new IOException("a load generator thread failed", e.getCause());
     }
+  }
+
+  private static long send(Requests requests, int[] assigned, OtlpTarget target, int senderIndex)
+      throws IOException, InterruptedException {
+    long items = 0;
+    for (int request : assigned) {
+      byte[] payload = requests.request(request);
+      while (target.send(requests.signal(), payload, senderIndex) == OtlpTarget.Outcome.THROTTLED) {
+        Thread.sleep(RETRY_MILLIS);
+      }
+      items += requests.items(request);
+    }
+    return items;
   }
 
   private static List<int[]> assignments(Requests requests, int senders) {

@@ -1,6 +1,5 @@
 /**
- * The load generator. It sends prepared requests over several connections, at maximum or fixed
- * rate, and reports the latencies.
+ * The load generator. It sends prepared requests over several connections.
  *
  * <p>Start with {@link io.heliograph.bench.load.LoadGenerator}, which sends to an {@link
  * io.heliograph.bench.load.OtlpTarget}. Targets are thread-safe.

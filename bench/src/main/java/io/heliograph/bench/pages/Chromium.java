@@ -45,16 +45,6 @@ public record Chromium(Path ui, Path directory, String token) {
     return record(url, "", searches, true);
   }
 
-  /** Records the pages from a time such as {@code now-1h} until now. */
-  Recording recordSince(String url, String from) throws IOException, InterruptedException {
-    return record(url, "?from=" + from + "&to=now", List.of(), true);
-  }
-
-  /** Records only the page with this path and query string. */
-  RecordedPage recordOne(String url, String path) throws IOException, InterruptedException {
-    return recordOnly(url, List.of(new Search(path, path))).getFirst();
-  }
-
   /** Records these pages, and no others. */
   public List<RecordedPage> recordOnly(String url, List<Search> pages)
       throws IOException, InterruptedException {

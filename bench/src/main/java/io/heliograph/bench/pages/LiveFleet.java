@@ -4,7 +4,6 @@ import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.demo.fleet.FaultCycle;
 import io.heliograph.demo.fleet.FaultKind;
 import io.heliograph.demo.fleet.FleetSimulation;
-import io.heliograph.demo.fleet.Service;
 import io.heliograph.demo.fleet.otlp.ExceptionSignal;
 import io.heliograph.demo.fleet.otlp.FleetExporter;
 import java.io.IOException;
@@ -16,17 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Sends a fleet's history to a server with authentication, and then continues in real time on a
- * thread of its own, while a core service fails. Confined to one thread.
- */
+/** Sends a fleet's telemetry to a server with authentication. Confined to one thread. */
 public final class LiveFleet implements AutoCloseable {
   private static final Duration HEALTHY = Duration.ofHours(1);
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(20);
@@ -38,9 +30,6 @@ public final class LiveFleet implements AutoCloseable {
   private final String token;
   private final FleetSimulation simulation;
   private final FleetExporter exporter;
-  private final ExecutorService sender = Executors.newSingleThreadExecutor();
-  private Future<?> live = CompletableFuture.completedFuture("not started");
-  private volatile boolean isStopped;
 
   public LiveFleet(
       ServerUnderTest server,
@@ -111,30 +100,8 @@ public final class LiveFleet implements AutoCloseable {
     }
   }
 
-  /** Starts the live load, and returns the service that fails in it. */
-  Service startFault() {
-    String cause = simulation.begin(FaultKind.CORE).getFirst().cause();
-    live =
-        sender.submit(() -> {
-          while (!isStopped) {
-            exporter.exportNext(1);
-          }
-          return exporter.spanCount();
-        });
-    return simulation.fleet().services().stream()
-        .filter(service -> service.name().equals(cause))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  /** Stops the load. Fails if it had stopped by itself, because the measurements then lacked it. */
   @Override
   public void close() throws IOException {
-    isStopped = true;
-    sender.close();
     exporter.close();
-    if (live.state() == Future.State.FAILED) {
-      throw new IOException("the live load failed", live.exceptionNow());
-    }
   }
 }

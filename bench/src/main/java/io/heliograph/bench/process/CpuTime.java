@@ -14,11 +14,6 @@ public record CpuTime(long userNanos, long systemNanos) {
 
   static final CpuTime ZERO = new CpuTime(0, 0);
 
-  /** The CPU time that this process has used since it started. */
-  public static CpuTime ofThisProcess() {
-    return ofProcess(ProcessHandle.current());
-  }
-
   static CpuTime ofProcess(ProcessHandle process) {
     List<String> stat = ProcFile.lines(Path.of("/proc", "" + process.pid(), "stat"));
     if (!stat.isEmpty()) {

@@ -3,7 +3,6 @@ package io.heliograph.bench.process;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,27 +19,11 @@ public final class DirectoryTree {
 
   /** Returns the total size of all files. */
   public static long sizeBytes(Path directory) throws IOException {
-    return sizeBytes(directory, "");
-  }
-
-  /** Returns the total size of the files whose names have this suffix. */
-  public static long sizeBytes(Path directory, String suffix) throws IOException {
     long sum = 0;
     for (Path file : files(directory)) {
-      sum += file.toString().endsWith(suffix) ? Files.size(file) : 0;
+      sum += Files.size(file);
     }
     return sum;
-  }
-
-  /** Fsyncs all files. Their owner may write and delete files concurrently. */
-  public static void force(Path directory) throws IOException {
-    for (Path file : files(directory)) {
-      try (FileChannel channel = FileChannel.open(file)) {
-        channel.force(false);
-      } catch (NoSuchFileException e) {
-        // A running server has merged the file into another.
-      }
-    }
   }
 
   /** Lists the regular files, while their owner may delete some. */

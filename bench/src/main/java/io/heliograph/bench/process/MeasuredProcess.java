@@ -111,19 +111,9 @@ public final class MeasuredProcess implements AutoCloseable {
     return ThreadTimes.of(pid());
   }
 
-  /** Returns the current resident set size (RSS). */
-  public double residentMegabytes() {
-    return megabytes("VmRSS");
-  }
-
   /** Returns the current anonymous RSS, which excludes mapped files. */
   public double anonymousMegabytes() {
     return megabytes("RssAnon");
-  }
-
-  /** Returns the peak RSS. */
-  public double peakResidentMegabytes() {
-    return megabytes("VmHWM");
   }
 
   /** Returns NaN if the operating system does not report the field. */

@@ -21,24 +21,4 @@ public final class PageCache {
       }
     }
   }
-
-  /**
-   * Evicts a directory's files from the page cache, using GNU {@code dd}, which needs no
-   * privileges. No process may have the files mapped.
-   *
-   * @return whether the eviction succeeded
-   */
-  public static boolean evict(Path directory) throws IOException, InterruptedException {
-    for (Path file : DirectoryTree.files(directory)) {
-      Process dd =
-          new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0")
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      if (dd.waitFor() != 0) {
-        return false;
-      }
-    }
-    return true;
-  }
 }

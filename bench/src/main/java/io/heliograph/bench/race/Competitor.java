@@ -1,7 +1,6 @@
 package io.heliograph.bench.race;
 
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.PeerProgram;
 import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.server.ServerUnderTest;
@@ -32,14 +31,14 @@ record Competitor(
   }
 
   /**
-   * Starts a peer with its default settings, except for the flags. The caller closes the process.
+   * Starts a peer with its default settings. The caller closes the process.
    */
-  static Competitor start(PeerProgram peer, Signal signal, Path directory, String... flags)
+  static Competitor start(PeerProgram peer, Signal signal, Path directory)
       throws IOException, InterruptedException {
     int port = ReservedPorts.next();
-    MeasuredProcess process = peer.start(directory, port, flags);
+    MeasuredProcess process = peer.start(directory, port);
     try {
-      Ports.awaitOk(process, port, peer.readyPath());
+      Ports.awaitOk(process, port, "/health");
     } catch (IOException | InterruptedException | RuntimeException e) {
       process.close();
       throw e;

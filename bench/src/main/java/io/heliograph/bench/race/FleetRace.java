@@ -53,7 +53,7 @@ public final class FleetRace {
   /**
    * Runs the held-out queries, or those for tuning.
    *
-   * @param directory as for {@link QueryRace#run}
+   * @param directory as for {@link QueryRace#withServers}
    */
   public Results run(boolean isHeldOut, Path directory) throws IOException, InterruptedException {
     List<FleetQuery> queries =
@@ -166,7 +166,7 @@ public final class FleetRace {
     HttpQuery request = peer.request(signal, query.forService(ABSENT_SERVICE), range);
     Duration period = options.round().multipliedBy(QueryRace.ROUNDS);
     Latencies latencies = new Latencies(peer);
-    var _ = latencies.recordUnchecked(List.of(request.withoutCache()), period);
+    var _ = latencies.recordUnchecked(request.withoutCache(), period);
     return latencies.meanCpuMillis();
   }
 }

@@ -1,7 +1,6 @@
 package io.heliograph.bench.race;
 
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.PeerProgram;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
 import java.io.IOException;

@@ -7,7 +7,6 @@ import com.google.common.io.Closer;
 import com.google.common.io.Resources;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.PeerProgram;
 import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.result.Section;

@@ -4,7 +4,6 @@ import com.google.common.io.Closer;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.data.Signal;
-import io.heliograph.bench.ingest.PeerProgram;
 import io.heliograph.bench.process.PageCache;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.result.Section;
@@ -18,7 +17,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -31,14 +29,6 @@ import java.util.function.LongFunction;
 public final class QueryRace {
 
   static final int ROUNDS = 3;
-
-  private static final long HOUR = Duration.ofHours(1).toSeconds();
-
-  /** Samples per series per request. Loading the data is not measured. */
-  private static final int FILL_BATCH = 8;
-
-  private static final int BUCKET_SERIES_PER_HOST = 50;
-  private static final int DEFAULT_SERIES_PER_METRIC = 100_000;
 
   private final ServerCommandLine command;
   private final Otlpload otlpload;
@@ -63,18 +53,6 @@ public final class QueryRace {
    */
   public record Results(Section first, List<Section> repeated) {}
 
-  /**
-   * Runs the race of one signal.
-   *
-   * @param isHeldOut whether to run the {@link HeldOutQueries} instead of the usual ones
-   * @param directory for the servers' data; servers that an earlier run filled are not filled again
-   */
-  public Results run(Signal signal, boolean isHeldOut, Path directory)
-      throws IOException, InterruptedException {
-    return withServers(
-        signal, directory, (range, servers) -> measure(signal, isHeldOut, range, servers));
-  }
-
   /** Measures servers that are idle, and have not run a query yet. Heliograph is the first. */
   interface Measurement<T> {
     T run(SecondRange range, List<Competitor> servers) throws IOException, InterruptedException;
@@ -94,18 +72,11 @@ public final class QueryRace {
         throws IOException, InterruptedException;
   }
 
-  /** Runs a measurement on the data of 24 services, or on the hosts' metrics. */
-  <T> T withServers(Signal signal, Path directory, Measurement<T> measurement)
-      throws IOException, InterruptedException {
-    Contents contents =
-        new Contents(
-            settings(signal),
-            end -> queried(signal, end),
-            (workload, end, servers) -> send(signal, workload, end, servers));
-    return withServers(signal, contents, directory, measurement);
-  }
-
-  /** Starts the servers, fills and restarts them if they are empty, and runs a measurement. */
+  /**
+   * Starts the servers, fills and restarts them if they are empty, and runs a measurement.
+   *
+   * @param directory for the servers' data; servers that an earlier run filled are not filled again
+   */
   <T> T withServers(Signal signal, Contents contents, Path directory, Measurement<T> measurement)
       throws IOException, InterruptedException {
     SecondRange range;
@@ -142,7 +113,7 @@ public final class QueryRace {
         servers.add(started);
       }
     }
-    if (clickHouse.isPresent() && signal != Signal.METRICS) {
+    if (clickHouse.isPresent()) {
       servers.addAll(clickHouse.get().start(signal, directory.resolve("clickhouse"), running));
     }
     return servers;
@@ -159,34 +130,6 @@ public final class QueryRace {
     return servers;
   }
 
-  List<RaceQuery> chosen(List<RaceQuery> queries) {
-    return queries.stream().filter(query -> query.name().contains(options.only())).toList();
-  }
-
-  private Results measure(
-      Signal signal, boolean isHeldOut, SecondRange range, List<Competitor> servers)
-      throws IOException, InterruptedException {
-    List<RaceQuery> queries =
-        chosen(isHeldOut ? HeldOutQueries.of(signal) : RaceQueries.of(signal));
-    RaceTable first = table(signal, "≥ 0.5x");
-    for (RaceQuery query : queries) {
-      first.add(query.name(), costs(signal, query, range, servers, first, false));
-    }
-    RaceTable repeated = table(signal, "≥ 0.8x");
-    for (RaceQuery query : queries) {
-      repeated.add(query.name(), costs(signal, query, range, servers, repeated, true));
-    }
-    List<Section> sections = new ArrayList<>(List.of(repeated.section(title(signal), "≥ 2.5x")));
-    if (signal == Signal.LOGS && !isHeldOut) {
-      sections.add(LogsPage.measure(servers.getFirst(), range, options));
-    }
-    return new Results(first.section(title(signal), "≥ 1x"), sections);
-  }
-
-  private RaceTable table(Signal signal, String queryTarget) {
-    return noted(new RaceTable(queryTarget), signal, settings(signal));
-  }
-
   /** Adds notes on Heliograph's settings and on skipped peers to a table, and returns it. */
   RaceTable noted(RaceTable table, Signal signal, List<String> settings) {
     settings.forEach(setting -> table.addNote("Heliograph ran with `" + setting + "`."));
@@ -196,22 +139,14 @@ public final class QueryRace {
             "%s was skipped: `%s` is not on the PATH.".formatted(peer.title(), peer.program()));
       }
     }
-    if (clickHouse.isEmpty() && signal != Signal.METRICS) {
+    if (clickHouse.isEmpty()) {
       table.addNote("ClickHouse was skipped: `--clickhouse` was not given.");
     }
     return table;
   }
 
-  /** Raises the series limit if the default would drop series and make the queries cheaper. */
-  private List<String> settings(Signal signal) {
-    long buckets = size(Signal.METRICS) * BUCKET_SERIES_PER_HOST;
-    return signal == Signal.METRICS && buckets > DEFAULT_SERIES_PER_METRIC
-        ? List.of("--set=metrics.max-series-per-metric=" + buckets)
-        : List.of();
-  }
-
   /** The time of the newest data, which the first run in a directory chooses. */
-  static long end(Path directory, Instant proposed) throws IOException {
+  private static long end(Path directory, Instant proposed) throws IOException {
     Path endFile = directory.resolve("end");
     if (!Files.exists(endFile)) {
       Files.writeString(endFile, proposed.toString());
@@ -240,48 +175,8 @@ public final class QueryRace {
     return true;
   }
 
-  private void send(Signal signal, Workload workload, long end, List<Competitor> empty)
-      throws IOException, InterruptedException {
-    switch (signal) {
-      case LOGS -> workload.sendLogs(size(signal), new SecondRange(end - HOUR, end), empty);
-      case TRACES -> workload.sendTraces(size(signal), new SecondRange(end - HOUR, end), empty);
-      case METRICS ->
-          workload.sendMetrics(
-              size(signal), FILL_BATCH, new SecondRange(end - 4 * HOUR, end), empty);
-    }
-  }
-
-  static Path filled(Path directory, String title) {
+  private static Path filled(Path directory, String title) {
     return directory.resolve(title + ".filled");
-  }
-
-  /** Rates need five minutes of samples before the range; the last spans start after its end. */
-  private static SecondRange queried(Signal signal, long end) {
-    return signal == Signal.METRICS
-        ? new SecondRange(end - 4 * HOUR + 300, end)
-        : new SecondRange(end - HOUR, end + 120);
-  }
-
-  /** The number of log records, traces or hosts. */
-  private long size(Signal signal) {
-    long unit =
-        switch (signal) {
-          case LOGS -> 4_000_000;
-          case TRACES -> 120_000;
-          case METRICS -> 500;
-        };
-    return Math.max(1, Math.round(unit * options.scale()));
-  }
-
-  String title(Signal signal) {
-    return switch (signal) {
-      case LOGS -> String.format(Locale.ROOT, "LogQL, %,d records in an hour", size(signal));
-      case TRACES ->
-          String.format(
-              Locale.ROOT, "TraceQL metrics, about %,d spans in an hour", size(signal) * 30);
-      case METRICS ->
-          String.format(Locale.ROOT, "PromQL, %,d series of four hours", size(signal) * 100);
-    };
   }
 
   /** Measures a query on each server. A failure is noted in the table, and has no cost. */
@@ -311,7 +206,7 @@ public final class QueryRace {
     for (int round = 0; round <= (isRepeated ? ROUNDS : 0); round++) {
       for (Map.Entry<Competitor, Latencies> entry : new LinkedHashMap<>(running).entrySet()) {
         Competitor server = entry.getKey();
-        List<HttpQuery> request = List.of(server.request(signal, query, range).withoutCache());
+        HttpQuery request = server.request(signal, query, range).withoutCache();
         try {
           if (!isRepeated) {
             entry.getValue().record(request, Duration.ZERO);

@@ -1,6 +1,5 @@
 package io.heliograph.bench.race;
 
-import com.google.common.collect.Lists;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.data.Signal;
@@ -11,8 +10,6 @@ import java.util.List;
 
 /** Generates seeded data with otlpload and sends it to servers. Confined to one thread. */
 final class Workload {
-
-  static final int SCRAPE_SECONDS = 15;
 
   /** A trace has 30 spans on average, so this is 93,000 spans per second. */
   private static final int FLEET_TRACES_PER_SECOND = 3_100;
@@ -32,20 +29,6 @@ final class Workload {
     this.seed = seed;
   }
 
-  /** Sends the same log records, with one trace per 1,000 records, to each server. */
-  void sendLogs(long records, SecondRange range, List<Competitor> servers)
-      throws IOException, InterruptedException {
-    generate(Math.max(1, records / 1000), records, range);
-    send(Signal.LOGS, servers);
-  }
-
-  /** Sends the same traces, of about 30 spans each, to each server. */
-  void sendTraces(long traces, SecondRange range, List<Competitor> servers)
-      throws IOException, InterruptedException {
-    generate(traces, 0, range);
-    send(Signal.TRACES, servers);
-  }
-
   /**
    * Sends the spans or log records of 600 services to each server, at the rates of the capacity
    * plan. Each of the 5,000 pods exports every five seconds, or when it has 512 items.
@@ -54,14 +37,8 @@ final class Workload {
       throws IOException, InterruptedException {
     long traces = FLEET_TRACES_PER_SECOND * range.length();
     long records = signal == Signal.LOGS ? FLEET_RECORDS_PER_SECOND * range.length() : 0;
-    generate(traces, records, range, "-desks=25", "-pods=5000", "-batch-delay=5s");
-    send(signal, servers);
-  }
-
-  private void generate(long traces, long records, SecondRange range, String... flags)
-      throws IOException, InterruptedException {
-    List<String> arguments =
-        Lists.newArrayList(
+    otlpload.run(
+        List.of(
             "gen",
             "-seed=" + seed,
             "-traces=" + traces,
@@ -72,9 +49,11 @@ final class Workload {
             "-samples-per-series=1",
             "-span=" + range.length() + "s",
             "-start=" + range.first(),
-            "-out=" + directory);
-    arguments.addAll(List.of(flags));
-    otlpload.run(arguments);
+            "-desks=25",
+            "-pods=5000",
+            "-batch-delay=5s",
+            "-out=" + directory));
+    send(signal, servers);
   }
 
   private void send(Signal signal, List<Competitor> servers)
@@ -93,25 +72,5 @@ final class Workload {
               server.destination()));
     }
     DirectoryTree.delete(directory);
-  }
-
-  /**
-   * Sends the same samples, of 100 series per host, to each server by remote write.
-   *
-   * @param batch the number of samples per series per request
-   */
-  void sendMetrics(long hosts, int batch, SecondRange range, List<Competitor> servers)
-      throws IOException, InterruptedException {
-    for (Competitor server : servers) {
-      otlpload.run(
-          List.of(
-              "remote-write",
-              "-seed=" + seed,
-              "-hosts=" + hosts,
-              "-samples=" + range.length() / SCRAPE_SECONDS,
-              "-batch=" + batch,
-              "-end=" + range.last(),
-              server.destination()));
-    }
   }
 }

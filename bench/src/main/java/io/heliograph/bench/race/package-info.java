@@ -1,8 +1,8 @@
 /**
- * Query latency over HTTP: against the peers on the same data, and with the result cache.
+ * Query latency over HTTP, against the peers on the same data.
  *
- * <p>Starting points: {@link io.heliograph.bench.race.QueryRace} and {@link
- * io.heliograph.bench.race.DashboardBench}. Confined to one thread.
+ * <p>Starting points: {@link io.heliograph.bench.race.FleetRace} and {@link
+ * io.heliograph.bench.race.KubernetesRace}. Confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.race;

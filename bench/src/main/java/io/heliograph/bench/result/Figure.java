@@ -6,25 +6,20 @@ package io.heliograph.bench.result;
  * @param subject the system measured, such as a server with its load
  * @param measure the quantity measured
  * @param value the value in {@code unit}; NaN if it could not be measured
- * @param error half the width of the 99.9% confidence interval, in {@code unit}; 0 if unknown
  * @param unit the unit, such as MB/s
  * @param target the target value; empty if there is none
  */
 public record Figure(
-    String subject, String measure, double value, double error, String unit, String target) {
+    String subject, String measure, double value, String unit, String target) {
 
   /** The unit of a ratio. A table shows it in the row of the figures that it compares. */
   public static final String RATIO = "x";
 
   public static Figure of(String subject, String measure, double value, String unit) {
-    return new Figure(subject, measure, value, 0, unit, "");
+    return new Figure(subject, measure, value, unit, "");
   }
 
   public Figure withTarget(String newTarget) {
-    return new Figure(subject, measure, value, error, unit, newTarget);
-  }
-
-  public Figure withError(double newError) {
-    return new Figure(subject, measure, value, newError, unit, target);
+    return new Figure(subject, measure, value, unit, newTarget);
   }
 }

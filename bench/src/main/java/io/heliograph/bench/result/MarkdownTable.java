@@ -63,8 +63,7 @@ final class MarkdownTable {
   }
 
   private static String cell(Figure figure) {
-    String value = number(figure.value()) + (isRatio(figure) ? Figure.RATIO : "");
-    return figure.error() == 0 ? value : value + " ± " + number(figure.error());
+    return number(figure.value()) + (isRatio(figure) ? Figure.RATIO : "");
   }
 
   /** Formats a number with three significant digits, without rounding the integer part. */

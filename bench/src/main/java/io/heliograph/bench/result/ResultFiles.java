@@ -41,7 +41,6 @@ public final class ResultFiles {
                   figure.required("subject").asText(),
                   figure.required("measure").asText(),
                   figure.required("value").asDouble(Double.NaN),
-                  figure.required("error").asDouble(),
                   figure.required("unit").asText(),
                   figure.required("target").asText()));
     }
@@ -101,7 +100,6 @@ public final class ResultFiles {
     } else {
       out.writeNumber(figure.value());
     }
-    out.writeNumberField("error", figure.error());
     out.writeStringField("unit", figure.unit());
     out.writeStringField("target", figure.target());
     out.writeEndObject();

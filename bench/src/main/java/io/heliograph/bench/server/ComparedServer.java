@@ -1,17 +1,15 @@
 package io.heliograph.bench.server;
 
-import io.heliograph.api.v1.ListMetricsRequest;
-import io.heliograph.api.v1.TimeRange;
+import io.heliograph.bench.data.Signal;
 import io.heliograph.bench.data.Traffic;
 import io.heliograph.bench.load.LoadGenerator;
-import io.heliograph.bench.load.LoadOptions;
-import io.heliograph.bench.load.LoadReport;
 import io.heliograph.bench.load.OtlpTarget;
-import io.heliograph.client.HeliographClient;
+import io.heliograph.bench.process.MeasuredProcess;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
-import org.HdrHistogram.Histogram;
+import java.util.Map;
 
 /**
  * One of several servers that a benchmark compares, with its totals since counting began. Confined
@@ -22,133 +20,71 @@ import org.HdrHistogram.Histogram;
  * affects all of them. The order rotates, so that none is always first. A server's CPU time also
  * counts during the other servers' turns, because its merges continue then.
  */
-public final class ComparedServer implements AutoCloseable {
+final class ComparedServer implements AutoCloseable {
 
-  public static final int CONNECTIONS = 2;
-  private static final int SIGNIFICANT_DIGITS = 3;
-
-  /**
-   * A read of an empty time range, which measures little more than the round trip and the wait for
-   * the log.
-   */
-  private static final ListMetricsRequest EMPTY_READ =
-      ListMetricsRequest.newBuilder()
-          .setRange(TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(2))
-          .build();
+  private static final int CONNECTIONS = 2;
+  private static final int SENDERS = 8;
 
   private final ServerUnderTest server;
   private final OtlpTarget target;
-  private final Histogram ackNanos = new Histogram(SIGNIFICANT_DIGITS);
+  private final Map<Signal, Long> storedItems = new EnumMap<>(Signal.class);
   private long items;
-  private long throttled;
-  private long busyNanos;
-  private long cpuNanosBefore;
-  private long compilingNanosBefore;
-
-  /**
-   * The counted totals.
-   *
-   * @param busyNanos the total time from each turn's first request until its data was searchable
-   * @param compilingNanos the part of {@code cpuNanos} used by the JIT compilers
-   */
-  public record Count(
-      long items,
-      long throttled,
-      long busyNanos,
-      long cpuNanos,
-      long compilingNanos,
-      Histogram ackNanos) {
-
-    /** Returns the CPU time per item in microseconds, excluding JIT compilation. */
-    public double itemMicros() {
-      return (cpuNanos - compilingNanos) / 1e3 / items;
-    }
-
-    public double itemMicrosWithCompiling() {
-      return cpuNanos / 1e3 / items;
-    }
-  }
+  private long workNanosBefore;
 
   /**
    * @param server the server, which this object now owns
    */
-  public ComparedServer(ServerUnderTest server) {
-    this(server, server.grpcTarget(CONNECTIONS));
-  }
-
-  /** Takes ownership of a server and of the target that sends to it. */
-  public ComparedServer(ServerUnderTest server, OtlpTarget target) {
+  ComparedServer(ServerUnderTest server) {
     this.server = server;
-    this.target = target;
+    this.target = server.grpcTarget(CONNECTIONS);
   }
 
-  public ServerUnderTest server() {
-    return server;
-  }
-
-  public void beginCount() {
+  void beginCount() throws IOException {
     items = 0;
-    throttled = 0;
-    busyNanos = 0;
-    ackNanos.reset();
-    cpuNanosBefore = server.process().cpuTime().nanos();
-    compilingNanosBefore = server.process().threadTimes().compiling().nanos();
+    workNanosBefore = workNanos();
+  }
+
+  /** Returns the number of items since counting began. */
+  long items() {
+    return items;
+  }
+
+  /** Returns the CPU time per item since counting began, excluding JIT compilation. */
+  double itemMicros() throws IOException {
+    return (workNanos() - workNanosBefore) / 1e3 / items;
+  }
+
+  /** Returns the CPU time since the server started, excluding JIT compilation. */
+  long workNanos() throws IOException {
+    MeasuredProcess process = server.process();
+    process.requireAlive();
+    return process.cpuTime().nanos() - process.threadTimes().compiling().nanos();
+  }
+
+  /** Stops the server, and returns the disk usage per item of all that it has received. */
+  double stopAndMeasureItemBytes(Signal signal) throws IOException, InterruptedException {
+    return (double) server.stopAndMeasure(signal) / storedItems.getOrDefault(signal, 0L);
   }
 
   /** Sends the next pass and waits until it is searchable. */
-  public void takeTurn(Traffic traffic, LoadOptions options)
-      throws IOException, InterruptedException {
-    long startNanos = System.nanoTime();
-    LoadReport report = LoadGenerator.run(traffic.next(), target, options);
+  private void takeTurn(Traffic traffic) throws IOException, InterruptedException {
+    long sent = LoadGenerator.run(traffic.next(), target, SENDERS);
+    items += sent;
+    storedItems.merge(traffic.signal(), sent, Long::sum);
     server.awaitApplied(traffic.signal());
-    busyNanos += System.nanoTime() - startNanos;
-    items += report.items();
-    throttled += report.throttled();
-    ackNanos.add(report.ackNanos());
   }
 
-  /** Loads the servers in turn, rotating which goes first, and returns the number of rounds. */
-  public static int takeTurns(
-      List<ComparedServer> servers, List<Traffic> traffic, int senders, Duration minDuration)
+  /** Loads the servers in turn, rotating which goes first, and then makes their data durable. */
+  static void takeTurns(List<ComparedServer> servers, List<Traffic> traffic, Duration minDuration)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
-    int rounds = 0;
-    for (; System.nanoTime() - startNanos < minDuration.toNanos(); rounds++) {
+    for (int round = 0; System.nanoTime() - startNanos < minDuration.toNanos(); round++) {
       for (int i = 0; i < servers.size(); i++) {
-        int next = (rounds + i) % servers.size();
-        servers.get(next).takeTurn(traffic.get(next), LoadOptions.once(senders));
+        int next = (round + i) % servers.size();
+        servers.get(next).takeTurn(traffic.get(next));
       }
     }
-    return rounds;
-  }
-
-  public static void flush(List<ComparedServer> servers) {
-    servers.forEach(server -> server.server().flush());
-  }
-
-  public Count count() throws IOException {
-    server.process().requireAlive();
-    return new Count(
-        items,
-        throttled,
-        busyNanos,
-        server.process().cpuTime().nanos() - cpuNanosBefore,
-        server.process().threadTimes().compiling().nanos() - compilingNanosBefore,
-        ackNanos.copy());
-  }
-
-  /** Runs empty reads sequentially for a duration and returns their latencies in nanoseconds. */
-  public Histogram timeReads(boolean isStrong, Duration length) {
-    Histogram nanos = new Histogram(SIGNIFICANT_DIGITS);
-    try (HeliographClient client = isStrong ? server.strongClient() : server.client()) {
-      long endNanos = System.nanoTime() + length.toNanos();
-      do {
-        long startNanos = System.nanoTime();
-        var _ = client.listMetrics(EMPTY_READ);
-        nanos.recordValue(System.nanoTime() - startNanos);
-      } while (System.nanoTime() - endNanos < 0);
-    }
-    return nanos;
+    servers.forEach(compared -> compared.server.flush());
   }
 
   @Override

@@ -2,30 +2,31 @@ package io.heliograph.bench.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.heliograph.base.time.UnixNanos;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TrafficTest {
 
-  @TempDir static Path directory;
-  private static DataSet data = new DataSet(Path.of(""), "");
+  private static final long NOW = UnixNanos.of(Instant.parse("2027-01-01T00:00:00Z"));
 
-  @BeforeAll
-  static void make() throws IOException, InterruptedException {
-    data = SmallData.make(directory);
-  }
+  @TempDir Path directory;
 
   @Test
   void request_hasNewTraces_eachTime() throws IOException {
-    Traffic traffic = new Traffic(data.open(Signal.TRACES));
+    Traffic traffic = new Traffic(traces());
     Requests first = traffic.next();
     assertThat(traceId(first.request(0)))
         .isNotEqualTo(traceId(first.request(0)))
@@ -35,7 +36,7 @@ class TrafficTest {
   /** However far the senders came before, no series goes back in time. */
   @Test
   void points_areLater_eachTime() throws IOException {
-    Traffic traffic = new Traffic(data.open(Signal.METRICS));
+    Traffic traffic = new Traffic(metrics());
     Requests first = traffic.next();
     int last = first.size() - 1;
     long once = timeUnixNano(first.request(last));
@@ -45,13 +46,76 @@ class TrafficTest {
   }
 
   @Test
-  void spans_withoutLateOnes_beginAfterTheEndOfTheDataSet() throws IOException {
-    RequestFile file = data.open(Signal.TRACES);
-    Traffic traffic = Traffic.withoutLateSpans(file);
-    long end = span(file.request(file.size() - 1)).getEndTimeUnixNano();
+  void spans_areNeverLate() throws IOException {
+    Traffic traffic = new Traffic(traces());
     for (int pass = 0; pass < 2; pass++) {
-      assertThat(span(traffic.next().request(0)).getStartTimeUnixNano()).isGreaterThan(end);
+      assertThat(span(traffic.next().request(0)).getStartTimeUnixNano())
+          .isGreaterThan(NOW + DataSet.SPAN.toNanos());
     }
+  }
+
+  /** References to a span must stay valid in every pass. */
+  @Test
+  void child_keepsItsParent() throws IOException {
+    Traffic traffic = new Traffic(traces());
+    var _ = traffic.next().request(0);
+    Requests second = traffic.next();
+    Span parent = span(second.request(0));
+    Span child = span(second.request(1));
+    assertThat(parent.getSpanId()).isNotEqualTo(id("span-001"));
+    assertThat(child.getTraceId()).isEqualTo(parent.getTraceId());
+    assertThat(child.getParentSpanId()).isEqualTo(parent.getSpanId());
+  }
+
+  private RequestFile traces() throws IOException {
+    Span parent =
+        Span.newBuilder()
+            .setTraceId(id("trace-0000000001"))
+            .setSpanId(id("span-001"))
+            .setStartTimeUnixNano(NOW)
+            .setEndTimeUnixNano(NOW + 1)
+            .build();
+    Span child =
+        parent.toBuilder().setSpanId(id("span-002")).setParentSpanId(parent.getSpanId()).build();
+    return file(Signal.TRACES, request(parent), request(child));
+  }
+
+  private RequestFile metrics() throws IOException {
+    return file(Signal.METRICS, gaugeAt(NOW), gaugeAt(NOW + 1));
+  }
+
+  private static Message request(Span span) {
+    ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
+    request.addResourceSpansBuilder().addScopeSpansBuilder().addSpans(span);
+    return request.build();
+  }
+
+  private static Message gaugeAt(long unixNanos) {
+    ExportMetricsServiceRequest.Builder request = ExportMetricsServiceRequest.newBuilder();
+    request
+        .addResourceMetricsBuilder()
+        .addScopeMetricsBuilder()
+        .addMetricsBuilder()
+        .setName("queue.size")
+        .getGaugeBuilder()
+        .addDataPointsBuilder()
+        .setTimeUnixNano(unixNanos)
+        .setAsInt(1);
+    return request.build();
+  }
+
+  private RequestFile file(Signal signal, Message... requests) throws IOException {
+    Path path = directory.resolve("requests.bin");
+    try (OutputStream out = Files.newOutputStream(path)) {
+      for (Message request : requests) {
+        request.writeDelimitedTo(out);
+      }
+    }
+    return RequestFile.open(signal, path);
+  }
+
+  private static ByteString id(String text) {
+    return ByteString.copyFromUtf8(text);
   }
 
   private static Object traceId(byte[] request) throws InvalidProtocolBufferException {
@@ -71,8 +135,6 @@ class TrafficTest {
             .getResourceMetrics(0)
             .getScopeMetrics(0)
             .getMetrics(0);
-    return metric.hasSum()
-        ? metric.getSum().getDataPoints(0).getTimeUnixNano()
-        : metric.getGauge().getDataPoints(0).getTimeUnixNano();
+    return metric.getGauge().getDataPoints(0).getTimeUnixNano();
   }
 }

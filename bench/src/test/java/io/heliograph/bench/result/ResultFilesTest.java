@@ -23,7 +23,7 @@ class ResultFilesTest {
                   List.of(
                       Figure.of("gRPC", "received", 251.26, "MB/s").withTarget(">= 250"),
                       Figure.of("HTTP", "received", 84.449, "MB/s"),
-                      Figure.of("HTTP", "ack p99", 0.12345, "ms").withError(0.01),
+                      Figure.of("HTTP", "ack p99", 0.12345, "ms"),
                       Figure.of("gRPC", "memory", Double.NaN, "MB")),
                   List.of("Quiet machine."))));
 
@@ -42,7 +42,7 @@ class ResultFilesTest {
             | measure | unit | gRPC | HTTP | target |
             |---|---|---:|---:|---|
             | received | MB/s | 251 | 84.4 | >= 250 |
-            | ack p99 | ms |  | 0.123 ± 0.0100 |  |
+            | ack p99 | ms |  | 0.123 |  |
             | memory | MB | n/a |  |  |
 
             - Quiet machine.

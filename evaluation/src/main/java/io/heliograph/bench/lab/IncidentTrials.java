@@ -144,7 +144,7 @@ final class IncidentTrials {
       int pass = 0;
       for (Piece piece : pieces) {
         RequestRewriter rewriter =
-            RequestRewriter.ofPass(pass++, SECONDS.toNanos(at - piece.from), false);
+            RequestRewriter.ofPass(pass++, SECONDS.toNanos(at - piece.from));
         recording.send(piece.from, piece.to, SIGNALS, rewriter, target);
         at += piece.to - piece.from;
       }

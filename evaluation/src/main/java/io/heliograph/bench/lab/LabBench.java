@@ -57,7 +57,7 @@ public final class LabBench {
             recording.start(),
             recording.end(),
             List.of(Signal.values()),
-            RequestRewriter.ofPass(0, SECONDS.toNanos(shift), false),
+            RequestRewriter.ofPass(0, SECONDS.toNanos(shift)),
             target);
         for (Label label : recording.labels()) {
           RootCause cause = analyse(label, shift, client);
