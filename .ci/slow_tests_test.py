@@ -87,7 +87,7 @@ class ListTest(unittest.TestCase):
             cls.paths += [str(Path(directory, file).relative_to(ROOT)) for file in files]
 
     def test_list_has_exactly_the_slow_tests(self):
-        names = {"packages", "docs", "clients", "released-clients"}
+        names = {"packages", "docs", "clients"}
         for path in fnmatch.filter(self.paths, "*/src/test/java/*.java"):
             source = (ROOT / path).read_text(encoding="utf-8")
             if path.endswith("IT.java"):

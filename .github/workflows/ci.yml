@@ -26,7 +26,7 @@ jobs:
       matrix:
         part: [modules, system, ui, tools]
     steps:
-      # The tests of released clients read them from the history.
+      # The upgrade test of the chart reads the last release from the history.
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0

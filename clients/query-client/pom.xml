@@ -10,11 +10,6 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <!-- Compares classes with those of releases; what it would write XML with is not needed. -->
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope>
-      <exclusions><exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>jaxb-runtime</artifactId></exclusion></exclusions>
-    </dependency>
   </dependencies>
 
   <build>

@@ -87,7 +87,7 @@ plan_of() (
     sed "s,$(java_modules | xargs),java,g"
 )
 
-tools="launcher packages docs clients released-clients"
+tools="launcher packages docs clients"
 prints "the default is the fast tier" "fast | java | AIT | ui-unit browser launcher |" plan_of
 prints "--lint adds the linters" "fast | java | AIT | ui-unit browser launcher | java ui launcher" plan_of --lint
 prints "--all runs both tiers" "| java | AIT | ui-unit browser slow-browser $tools | java ui launcher" plan_of --all

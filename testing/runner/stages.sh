@@ -13,7 +13,7 @@ run_stages() {
   } &
   linted_java=$(printf '%s\n' $linted | grep -vx -e ui -e launcher || true)
   if [ -n "$unit_tests$integration_tests$linted_java" ] ||
-    is_planned browser slow-browser packages docs clients released-clients; then
+    is_planned browser slow-browser packages docs clients; then
     stage build build_with_tests
   fi
   wait
@@ -21,17 +21,14 @@ run_stages() {
   (
     renice -n 19 -p "$(exec sh -c 'echo $PPID')" >/dev/null || true
     [ -z "$linted" ] || stage lint lint_modules
-    ! is_planned clients released-clients || stage client-builds build_clients
+    ! is_planned clients || stage client-builds build_clients
     ! is_planned slow-browser || install_checkout
   ) &
   planned browser with_server test_ui --only=smoke &
   [ -z "$unit_tests$integration_tests" ] || stage java test_java
   wait
   # The clients mostly wait or use one core.
-  {
-    planned clients with_server test_clients
-    planned released-clients with_server run_clients released.sh
-  } &
+  planned clients with_server test_clients &
   planned packages test_packages
   planned docs test_docs
   planned slow-browser with_server test_ui --only=browser $browser_files
@@ -127,7 +124,7 @@ has_python_for() {
 
 test_launcher() {
   ! has_python_for "CI's selection" || check "CI's selection of slow tests" python3 -B "$root/.ci/slow_tests_test.py"
-  for subject in released runner launcher; do
+  for subject in names runner launcher; do
     sh "$root/testing/launcher/$subject-test.sh" || return
   done
 }
@@ -158,7 +155,6 @@ test_ui() {
 # The clients' tests repeat and report a build that fails here.
 build_clients() {
   sh "$root/testing/clients/test.sh" --build >&2 || true
-  ! is_planned released-clients || sh "$root/testing/clients/released.sh" --build >&2 || true
 }
 
 # Some browser tests run this application. They report a skip if its installation fails.
@@ -168,14 +164,11 @@ install_checkout() {
   npm --prefix "$checkout" ci --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error >&2 || true
 }
 
-run_clients() {
-  sh "$root/testing/clients/$1" \
-    "http://127.0.0.1:$(server_port otlp_grpc)" "http://127.0.0.1:$(server_port otlp_http)" "$query_url"
-}
-
 test_clients() {
   export PROTO_IS_BUILT=yes
-  run_clients test.sh && sh "$root/testing/clients/secured.sh" "$java" "$(class_path_of server)" "$(class_path_of cli)"
+  sh "$root/testing/clients/test.sh" \
+    "http://127.0.0.1:$(server_port otlp_grpc)" "http://127.0.0.1:$(server_port otlp_http)" "$query_url" &&
+    sh "$root/testing/clients/secured.sh" "$java" "$(class_path_of server)" "$(class_path_of cli)"
 }
 
 # Runs a stage's command beside an empty server on free ports, which must last and then stop cleanly.

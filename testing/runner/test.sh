@@ -132,7 +132,7 @@ plan_tests() {
   for module in $selected; do
     [ "$mode" = default ] || linted="$linted $module"
     case $module/$mode in
-      launcher/all) stages="$stages launcher packages docs clients released-clients" ;;
+      launcher/all) stages="$stages launcher packages docs clients" ;;
       launcher/*) stages="$stages launcher" ;;
       ui/quick) stages="$stages ui-unit" ;;
       ui/default) stages="$stages ui-unit browser" ;;
@@ -148,7 +148,7 @@ plan_tests() {
     case $name in
       *IT) integration_tests="$integration_tests $name" ;;
       *.test.ts) browser_files="$browser_files test/$name" stages="$stages slow-browser" ;;
-      packages | docs | clients | released-clients) stages="$stages $name" ;;
+      packages | docs | clients) stages="$stages $name" ;;
       *) unit_tests="$unit_tests $name" ;;
     esac
   done

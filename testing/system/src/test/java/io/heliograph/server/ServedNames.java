@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,14 +31,14 @@ final class ServedNames {
   private static final Pattern KNOWN_PARAMETERS =
       Pattern.compile("unknown parameter \\(expected: ([a-z_, ]+)\\)");
 
-  private final SortedMap<String, String> names = new TreeMap<>();
+  private final Set<String> names = new HashSet<>();
   private final ServerClient client;
 
   private ServedNames(ServerClient client) {
     this.client = client;
   }
 
-  static SortedMap<String, String> of(HeliographServer server) throws Exception {
+  static Set<String> of(HeliographServer server) throws Exception {
     try (ServerClient client = ServerClient.of(server)) {
       ServedNames served = new ServedNames(client);
       Object receiver = ((Optional<?>) part(server, "receiver")).orElseThrow();
@@ -59,9 +59,13 @@ final class ServedNames {
   private void addCalls(io.grpc.Server server) {
     for (var service : server.getServices()) {
       for (var method : service.getMethods()) {
-        names.put("otlp-grpc-address " + method.getMethodDescriptor().getFullMethodName(), "");
+        addCall("otlp-grpc-address", method.getMethodDescriptor().getFullMethodName());
       }
     }
+  }
+
+  private void addCall(String port, String serviceAndMethod) {
+    names.add(port + " " + serviceAndMethod.replace('/', ' '));
   }
 
   private void addRoutes(String port, Server server) throws IOException, InterruptedException {
@@ -74,13 +78,13 @@ final class ServedNames {
         continue;
       }
       if (path.matches(CALL)) {
-        names.put(port + " " + path.substring(1), "");
+        addCall(port, path.substring(1));
         addJsonCall(port, path);
         continue;
       }
       List<HttpMethod> methods = methods(route, path);
       for (HttpMethod method : methods) {
-        names.put(port + " " + method + " " + path, "");
+        names.add(port + " " + path + " " + method);
       }
       if (path.startsWith(API) && methods.contains(HttpMethod.GET)) {
         addParameters(port, path);
@@ -106,7 +110,7 @@ final class ServedNames {
   private void addJsonCall(String port, String call) throws IOException, InterruptedException {
     String path = API + call.replaceFirst("^/heliograph\\.v1\\.", "");
     if (client.get(path).statusCode() == 405) {
-      names.put(port + " POST " + path, "");
+      names.add(port + " " + path.replaceFirst("/(\\w+)$", "/ $1"));
     }
   }
 
@@ -121,7 +125,7 @@ final class ServedNames {
     }
     for (String parameter : known.group(1).split(", ")) {
       if (!parameter.equals("none")) {
-        names.put(port + " GET " + path + "?" + parameter, "");
+        names.add(port + " " + path + " ?" + parameter);
       }
     }
   }

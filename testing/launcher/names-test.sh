@@ -1,7 +1,7 @@
-# Tests that the launcher takes every call that a release took: released.txt has them, a line each.
+# Tests that the launcher takes the commands of testing/documented-names.txt, and its lines "launcher CALL".
 # Prints a line "ok" or "not ok". Starts a stub instead of Java, and nothing else.
 #
-# usage: sh testing/launcher/released-test.sh
+# usage: sh testing/launcher/names-test.sh
 set -eu
 
 repository=$(readlink -f -- "$(dirname -- "$0")/../..")
@@ -33,10 +33,13 @@ is_taken() {
   ! grep 'unknown' "$work/output" | grep -qvF 'unknown option: --no-such-option'
 }
 
+# Without --help, the demo would start.
+sed -nE 's/^launcher //p; s/^heliograph demo.*/demo --help/p; s/^heliograph ([a-z-]+).*/\1/p' \
+  "$repository/testing/documented-names.txt" | sort -u >"$work/calls"
 lost=
 while IFS= read -r call; do
   # shellcheck disable=SC2086 # words are separated by spaces
   is_taken $call || lost="$lost, '$call': $(head -n 1 "$work/output")"
-done <"$repository/testing/launcher/released.txt"
-name="every call that a release took is taken"
+done <"$work/calls"
+name="every documented call is taken"
 if [ -z "$lost" ]; then echo "ok launcher: $name"; else echo "not ok launcher: $name$lost"; fi
