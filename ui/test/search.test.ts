@@ -214,9 +214,7 @@ describe.skipIf(!hasChromium)("search and services", () => {
     // An increase of errors is significant only with enough traces.
     const busy = await FixtureServer.start(tradingStore(Date.now(), 400), DIST);
     onTestFinished(() => busy.close());
-    // A link of an earlier release, which had the comparison on Home.
-    await page.goto(`${busy.url}/?cmp=day`);
-    await page.waitForURL(`${busy.url}/changes?cmp=day`);
+    await page.goto(`${busy.url}/changes?cmp=day`);
     await page.getByRole("button", { name: "vs before" }).click();
     await page.getByRole("link", { name: /Posting\/PostExecution.*failing/ }).click();
     // Changes lists traces too, and stays until the next one is loaded.

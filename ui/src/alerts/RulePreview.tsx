@@ -1,6 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from "react";
 import type { RulePreview as Preview } from "../api/alerting";
-import { ApiError } from "../api/http";
 import { valuesOf } from "../api/queried";
 import { BasedOn } from "../app/pageStatus";
 import { SessionRange, useSession } from "../app/session";
@@ -158,14 +157,7 @@ function Fired({
 }) {
   const result = useRulePreview(draft);
   if (result.error) {
-    // Query errors are shown above. An older server does not support previews.
-    return (
-      <p className="text3">
-        {result.error instanceof ApiError && result.error.isNotFound
-          ? "This server does not support rule previews"
-          : result.error.message}
-      </p>
-    );
+    return <p className="text3">{result.error.message}</p>;
   }
   return result.preview ? (
     <FiredStrip preview={result.preview} range={range} length={length} />

@@ -1,4 +1,4 @@
-import { isJob, type RequestSpans, serviceCondition } from "../services/serviceSpans";
+import { type RequestSpans, serviceCondition } from "../services/serviceSpans";
 import type { RuleQuery } from "./ruleDraft";
 
 const labelsOf = (service: string) => (service.includes(",") ? "" : `service=${service}`);
@@ -51,7 +51,7 @@ export function operationQueries(
 /** A rule outlives the range of the page, so it includes the usual kinds that did not occur there. */
 function requestMatchers(requests: RequestSpans | undefined): string[] {
   const seen = requests?.requestKinds ?? [];
-  const kinds = requests && isJob(requests) ? seen : [...new Set(["server", "consumer", ...seen])];
+  const kinds = requests?.isJob ? seen : [...new Set(["server", "consumer", ...seen])];
   const hasSteps = seen.some((kind) => kind !== "server" && kind !== "consumer");
   const names = (hasSteps ? (requests?.requestOperations ?? []) : []).map((name) =>
     name.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"),

@@ -39,7 +39,7 @@ test("where nothing fails, the share of errors is 0 and not unknown; the message
 });
 
 test("the alerts of a job count its runs, and not their steps", () => {
-  const runs = { requestKinds: ["internal"], requestsAreRoots: true } as const;
+  const runs = { requestKinds: ["internal"], requestsAreRoots: true, isJob: true } as const;
   expect(operationQueries("report", "", runs)[0]).toMatchObject({
     language: "traceql",
     text: expect.stringContaining("(kind = internal) && span:parentID = nil && status = error"),
@@ -60,8 +60,12 @@ test("the alerts of a service count its internal requests by name, and no nested
 });
 
 test("the alerts of a job without root spans select the kinds of its requests", () => {
-  const calls = { requestKinds: ["client", "producer"], requestsAreRoots: false } as const;
+  const calls = {
+    requestKinds: ["client", "producer"],
+    requestsAreRoots: false,
+    isJob: true,
+  } as const;
   expect(operationQueries("report", "", calls)[2].text).toContain("SPAN_KIND_(CLIENT|PRODUCER)");
-  const served = { requestKinds: ["server"], requestsAreRoots: false } as const;
+  const served = { requestKinds: ["server"], requestsAreRoots: false, isJob: false } as const;
   expect(operationQueries("shop", "", served)).toEqual(operationQueries("shop"));
 });

@@ -121,7 +121,7 @@ export function readCompleteness(path: string, json: ResponseJson): Statistics[]
     return [readStatistics({ complete, warnings, warningKinds })];
   }
   const { statistics } = isObject(json.summary) ? json.summary : json;
-  // Log facets and patterns also report an estimate in a warning, for older clients.
+  // Log facets and patterns also report an estimate in a warning.
   const warnings = [...(statistics?.warnings ?? []), ...(json.metrics?.warnings ?? [])].filter(
     (one) => !(statistics?.estimate && statistics.warningKinds?.[one] === "WARNING_KIND_SAMPLED"),
   );

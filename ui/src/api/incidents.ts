@@ -42,7 +42,7 @@ export async function listIncidents(
   const list = readListIncidentsResponse(
     await http.call("DetectionService/ListIncidents", request, signal),
   );
-  return { ...list, incidents: list.incidents.map(withDefaults) };
+  return { ...list, incidents: list.incidents.map(forDisplay) };
 }
 
 export async function getIncident(
@@ -51,7 +51,7 @@ export async function getIncident(
   signal?: AbortSignal,
 ): Promise<Incident> {
   const response = await http.call("DetectionService/GetIncident", { id }, signal);
-  return withDefaults(readGetIncidentResponse(response).incident);
+  return forDisplay(readGetIncidentResponse(response).incident);
 }
 
 /**
@@ -79,19 +79,14 @@ export async function acknowledgeIncident(
   await http.call("DetectionService/AcknowledgeIncident", { id, withdraw });
 }
 
-/** Fills in the fields that incidents of older versions lack. */
-function withDefaults({ rule, label, ...incident }: IncidentMessage): Incident {
+/** Adapts an incident for display. */
+function forDisplay({ rule, label, ...incident }: IncidentMessage): Incident {
   const language =
     (["logql", "traceql", "clocks"] as const).find((one) => one === rule?.language) ?? "promql";
   return {
     ...incident,
     // The alerts of one SLO have the burn rates of different windows, which its page explains.
-    title: (incident.title || incident.summary).replace(
-      / at [\d.]+ times the sustainable rate$/,
-      "",
-    ),
-    // A resolution by a user does not end the problem.
-    end: incident.resolution ? incident.end : incident.end || incident.closed,
+    title: incident.title.replace(/ at [\d.]+ times the sustainable rate$/, ""),
     severity: incident.severity || (rule?.labels.severity ?? ""),
     rule: rule && { ...rule, language },
     label:

@@ -71,8 +71,8 @@ export interface ServiceFigures {
   readonly requestKinds: readonly SpanKind[];
   /** Whether only the root spans of those kinds count, as for the runs of a job. */
   readonly requestsAreRoots: boolean;
-  /** Whether no work enters it. An older server does not say. */
-  readonly isJob?: boolean | undefined;
+  /** Whether no work enters it. */
+  readonly isJob: boolean;
   /** The span names of the requests, if their kinds include other operations. */
   readonly requestOperations?: readonly string[] | undefined;
   /** The operations whose durations are left out. */
@@ -128,7 +128,7 @@ export async function listServiceFigures(
       requests: readFigures(one.requests),
       requestKinds: (one.requestKinds ?? []).map(readKind),
       requestsAreRoots: one.requestsAreRoots ?? false,
-      isJob: one.isJob,
+      isJob: one.isJob ?? false,
       requestOperations: one.requestOperations,
       streamOperations: one.streamOperations,
       requestAdvice: one.requestAdvice,

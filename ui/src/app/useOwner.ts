@@ -67,7 +67,7 @@ export function useOwner(right: Right, { services = [], stored, key = "", hasDat
     team,
     options: isOwn ? all : [team],
     choose,
-    /** To spread into the document. Empty without teams, because older servers reject the field. */
+    /** To spread into the document. Empty if there is no team to choose. */
     member: team || all.length > 1 ? { team } : {},
     /** Why the document cannot be saved. */
     error:

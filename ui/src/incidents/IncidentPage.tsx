@@ -263,7 +263,7 @@ function Shown({ incident, nowMillis, shared }: ShownProps) {
   );
 }
 
-/** The incidents of earlier versions have no origin, and list its findings first. */
+/** A stored incident without an origin lists that service's findings first. */
 function originService(incident: Incident): string | undefined {
   const { origin, rootCause, findings } = incident;
   if (origin) {

@@ -2,7 +2,6 @@ import type { Coverage } from "../api/changes";
 import type { ServiceFigures } from "../api/red";
 import { compare, type Compared } from "./comparison";
 import { together } from "./durations";
-import { isJob } from "./serviceSpans";
 
 /** A service's requests in the time range and in the baseline period. */
 export interface ServiceRow extends Compared {
@@ -20,6 +19,6 @@ export function rowsOf(
   return now.map((one) => ({
     ...compare(one.name, together([one.requests]), together(earlier.get(one.name) ?? []), coverage),
     name: one.name,
-    isJob: isJob(one),
+    isJob: one.isJob,
   }));
 }

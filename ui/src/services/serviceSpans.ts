@@ -8,14 +8,6 @@ export type RequestSpans = Pick<
   "requestKinds" | "requestsAreRoots" | "isJob" | "requestOperations"
 >;
 
-/** Whether no work enters a service. An older server reports only the kinds of its spans. */
-export function isJob(requests: Pick<RequestSpans, "requestKinds" | "isJob">): boolean {
-  return (
-    requests.isJob ??
-    !requests.requestKinds.some((kind) => kind === "server" || kind === "consumer")
-  );
-}
-
 /** The namesakes that a plain name stands for, such as `shop/api` and `billing/api` for `api`. */
 export function namesakesOf(service: string, names: readonly string[]): string[] {
   return names.includes(service) ? [] : names.filter((name) => name.endsWith(`/${service}`));

@@ -42,6 +42,7 @@ const service = (name: string, requests: SpanFigures): ServiceFigures => ({
   requests,
   requestKinds: ["server"],
   requestsAreRoots: false,
+  isJob: false,
   steps: [],
 });
 
@@ -148,8 +149,8 @@ describe("a comparison", () => {
   ])("from %s to %s is %s", (now, before, text) => expect(changeText(now, before)).toBe(text));
 });
 
-test("a service without server or consumer spans is a job", () => {
-  const job = { ...service("b", figures(5, 80)), requestKinds: ["internal"] as const };
+test("the row of a job is marked", () => {
+  const job = { ...service("b", figures(5, 80)), isJob: true };
   const rows = rowsOf([service("a", figures(5, 80)), job], [], COMPLETE);
   expect(rows.map((one) => one.isJob)).toEqual([false, true]);
 });

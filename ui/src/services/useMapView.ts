@@ -45,9 +45,7 @@ export function useMapView(
     if (!whole || !groups || (search.incident && !incident)) {
       return undefined;
     }
-    // An older server lists no services, and ignores the filter on the other pages too.
-    const own =
-      filter && groups.services.length > 0 ? (filtersOf(groups).get(filter) ?? []) : undefined;
+    const own = filter ? (filtersOf(groups).get(filter) ?? []) : undefined;
     const part = partOf(whole, search, incident, own);
     const found = [...part.nodes.values()]
       .filter(({ name }) => text && name.toLowerCase().includes(text))

@@ -46,13 +46,6 @@ const root = createRootRoute({
 const home = createRoute({
   getParentRoute: () => root,
   path: "/",
-  validateSearch: readComparedSearch,
-  // Earlier releases had the comparison on Home.
-  beforeLoad: ({ search }) => {
-    if (search.cmp) {
-      throw redirect({ to: "/changes", search, replace: true });
-    }
-  },
   component: lazyRouteComponent(() => import("../home/HomePage"), "HomePage"),
 });
 const changes = createRoute({

@@ -1,7 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { getOperationFigures, listServiceFigures, type SpanKind } from "../api/red";
 import { useSession } from "../app/session";
-import { isJob } from "../services/serviceSpans";
 import { DAY, unixNanos } from "../time/units";
 
 const OPERATIONS_MAX = 200;
@@ -33,10 +32,10 @@ export function useRequestChoices(service: string, operation: string) {
     operation === ""
       ? (chosen?.requestKinds ?? [])
       : operations.filter((one) => one.name === operation).map((one) => one.kind);
+  const hasEntryKind = kinds.some((kind) => kind === "server" || kind === "consumer");
   // Span metrics may lack the role of internal requests that have no flags.
-  const lacksRoles = Boolean(chosen?.requestAdvice) && isJob({ requestKinds: kinds });
-  const isDefault =
-    !lacksRoles && !isJob(operation === "" && chosen ? chosen : { requestKinds: kinds });
+  const lacksRoles = Boolean(chosen?.requestAdvice) && !hasEntryKind;
+  const isDefault = !lacksRoles && (operation === "" && chosen ? !chosen.isJob : hasEntryKind);
   return {
     services: services.map((one) => one.name),
     operations: operations.map((one) => one.name),

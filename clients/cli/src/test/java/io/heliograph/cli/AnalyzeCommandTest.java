@@ -103,20 +103,6 @@ class AnalyzeCommandTest {
   }
 
   @Test
-  void serverOfAnOlderRelease_isNotTakenForExact() {
-    console.api.answer(
-        TraceServiceGrpc.getQueryTraceMetricsMethod(),
-        QueryTraceMetricsResponse.newBuilder()
-            .addSeries(
-                route(AnyValue.getDefaultInstance(), 3)
-                    .addLabels(KeyValue.newBuilder().setKey("p")))
-            .build());
-
-    assertThat(console.run("analyze", PERCENTILE, "--exact")).isZero();
-    assertThat(console.err()).contains("percentiles are estimates");
-  }
-
-  @Test
   void intervals_reportThePointsThatTheTableOmits() {
     console.api.answer(
         TraceServiceGrpc.getQueryTraceMetricsMethod(),

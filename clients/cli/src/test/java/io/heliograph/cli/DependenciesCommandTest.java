@@ -10,6 +10,8 @@ import io.heliograph.api.v1.GetDependencyResponse;
 import io.heliograph.api.v1.GetQueueDelayResponse;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListDependenciesResponse;
+import io.heliograph.api.v1.ListStatesResponse;
+import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.NPlusOnePattern;
 import io.heliograph.api.v1.RankStatementsRequest;
 import io.heliograph.api.v1.RankStatementsResponse;
@@ -87,6 +89,8 @@ class DependenciesCommandTest {
   @Test
   void list_showsRatesOfTheLastHour_andTheNumberOfOmittedRows() {
     serve(GraphNode.Type.TYPE_DATABASE);
+    console.api.answer(
+        StateServiceGrpc.getListStatesMethod(), ListStatesResponse.getDefaultInstance());
 
     assertThat(console.run("dependencies")).isZero();
 

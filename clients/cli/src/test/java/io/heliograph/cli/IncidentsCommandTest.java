@@ -7,8 +7,9 @@ import io.heliograph.api.v1.AcknowledgeIncidentResponse;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.DetectionServiceGrpc;
 import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.GetIncidentTimelineResponse;
+import io.heliograph.api.v1.IncidentServiceGrpc;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.LabelIncidentRequest;
@@ -20,6 +21,7 @@ import io.heliograph.api.v1.ListIncidentsResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.cli.option.ExitStatus;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +33,8 @@ class IncidentsCommandTest {
   private static final Incident INCIDENT =
       Incident.newBuilder()
           .setId("8f2c")
-          .setSummary("ledger: errors of Post 4.1 %")
+          .setTitle("ledger: errors of Post 4.1 %")
+          .setSummary("ledger: errors of Post 4.1 %, usual 0.3 to 0.9 %")
           .setStartUnixNano(NOON)
           .setClosedUnixNano(NOON + 90_000_000_000L)
           .addFindings(
@@ -46,6 +49,13 @@ class IncidentsCommandTest {
           .build();
 
   private final Console console = new Console();
+
+  @BeforeEach
+  void answerTimeline() {
+    GetIncidentTimelineResponse.Builder timeline = GetIncidentTimelineResponse.newBuilder();
+    timeline.addEntriesBuilder().setTimeUnixNano(NOON).setText("noticed");
+    console.api.answer(IncidentServiceGrpc.getGetIncidentTimelineMethod(), timeline.build());
+  }
 
   @AfterEach
   void close() {
@@ -71,12 +81,11 @@ class IncidentsCommandTest {
   }
 
   @Test
-  void incident_is_shown_with_its_baseline_and_history() {
+  void incident_is_shown_with_its_baseline_and_timeline() {
     console.api.answer(
         DetectionServiceGrpc.getGetIncidentMethod(),
         GetIncidentResponse.newBuilder()
             .setIncident(INCIDENT)
-            .addEvents(IncidentEvent.newBuilder().setTimeUnixNano(NOON).setText("noticed"))
             .build());
 
     assertThat(console.run("incidents", "8f2c")).isZero();
@@ -100,7 +109,7 @@ class IncidentsCommandTest {
 
     assertThat(console.run("incidents", "8f2c")).isZero();
 
-    assertThat(console.out()).containsSubsequence("alerts: 3", "pod=a", "TooSlow: 3 s", "history");
+    assertThat(console.out()).containsSubsequence("alerts: 3", "pod=a", "TooSlow: 3 s", "timeline");
   }
 
   @Test

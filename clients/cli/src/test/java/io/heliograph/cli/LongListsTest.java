@@ -15,14 +15,12 @@ import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.ListDependenciesResponse;
 import io.heliograph.api.v1.ListErrorGroupsResponse;
 import io.heliograph.api.v1.ListHostsResponse;
-import io.heliograph.api.v1.ListServiceGroupsResponse;
 import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.ListSlosResponse;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.ServiceCalls;
-import io.heliograph.api.v1.ServiceGroupServiceGrpc;
 import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.api.v1.SloStatus;
 import io.heliograph.api.v1.SpanMetrics;
@@ -223,24 +221,11 @@ class LongListsTest {
   }
 
   @Test
-  void a_filter_fails_on_a_server_that_would_ignore_it() {
-    assertThat(console.run("services", "--team", "payments")).isEqualTo(ExitStatus.FAILED);
-
-    assertThat(console.out()).isEmpty();
-    assertThat(console.err()).contains("cannot filter");
-    assertThat(call("list_services", Map.of("team", "payments"))).contains("cannot filter");
-  }
-
-  @Test
   void a_filter_is_sent_as_a_header_and_kept_in_links() throws InterruptedException {
-    console.api.answer(
-        ServiceGroupServiceGrpc.getListServiceGroupsMethod(),
-        ListServiceGroupsResponse.getDefaultInstance());
-
     assertThat(console.run("slos", "--namespace", "café")).isZero();
     assertThat(call("list_slos", Map.of("team", "payments"))).contains("/slos?team=payments");
 
-    for (String expected : List.of("", "namespace=caf%C3%A9", "", "team=payments")) {
+    for (String expected : List.of("namespace=caf%C3%A9", "team=payments")) {
       assertThat(console.api.takeHeader("x-heliograph-filter")).isEqualTo(expected);
     }
   }

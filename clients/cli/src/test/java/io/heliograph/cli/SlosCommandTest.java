@@ -133,6 +133,9 @@ class SlosCommandTest {
   @Test
   void create_previews_and_saves_the_slo() throws InterruptedException {
     console.api.answer(
+        ServiceGroupServiceGrpc.getListServiceGroupsMethod(),
+        ListServiceGroupsResponse.getDefaultInstance());
+    console.api.answer(
         SloServiceGrpc.getPreviewSloMethod(), PreviewSloResponse.getDefaultInstance());
     console.api.answer(
         DocumentServiceGrpc.getPutDocumentMethod(), PutDocumentResponse.getDefaultInstance());
@@ -140,6 +143,7 @@ class SlosCommandTest {
     assertThat(console.run("slos create pay --service shop --latency 256ms --target 99".split(" ")))
         .isZero();
 
+    var _ = console.api.takeRequest();
     Slo slo = ((PreviewSloRequest) console.api.takeRequest()).getSlo();
     assertThat(slo.getRequests().getLatencyThresholdNanos()).isEqualTo(256_000_000);
     PutDocumentRequest put = (PutDocumentRequest) console.api.takeRequest();

@@ -67,7 +67,7 @@ enum DocumentKind {
       return Dashboards.unwrapped(json);
     }
     if (this == RULE_FILE) {
-      // A server of an earlier release may still have the other objects of a manifest.
+      // A stored rule file may still have the other objects of a manifest.
       return RuleFileText.toJson(comparable(json));
     }
     return prototype == null

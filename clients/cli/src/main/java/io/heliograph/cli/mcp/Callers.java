@@ -33,10 +33,7 @@ record Callers(HeliographClient client, Function<HeliographClient, Toolbox> tool
     return isRejected(caller) ? Optional.empty() : Optional.of(tools.apply(caller));
   }
 
-  /**
-   * Returns false if the server is unavailable or too old to report identities. The server still
-   * authorizes each tool call.
-   */
+  /** Returns false if the server is unavailable. The server still authorizes each tool call. */
   private static boolean isRejected(HeliographClient caller) {
     try {
       GetIdentityResponse identity = caller.identity();

@@ -136,7 +136,7 @@ public final class ServerOptions {
                 clientCredentials);
     return filter == null
         ? Completeness.watching(client)
-        : Completeness.watching(client, filter.interceptor(client));
+        : Completeness.watching(client, filter.interceptor());
   }
 
   void filterBy(ServiceFilter chosen) {

@@ -49,9 +49,6 @@ public record Aggregation(
   /** Stands for the value of a field that a group lacks. */
   public static final String MISSING = "(none)";
 
-  /** The label of each series of a percentile. The labels of span fields start with a scope. */
-  private static final String QUANTILE_LABEL = "p";
-
   /**
    * The values of one group.
    *
@@ -105,7 +102,7 @@ public record Aggregation(
           response.getPercentileAccuracy().getExact(),
           isLowerBound,
           Stream.concat(
-                  accuracy(groups, response).stream(),
+                  accuracy(response).stream(),
                   response.getIntervalsList().stream().map(Aggregation::outcomes))
               .toList(),
           response.getStatistics(),
@@ -131,17 +128,11 @@ public record Aggregation(
         response.build());
   }
 
-  private static List<String> accuracy(List<Group> groups, QueryTraceMetricsResponse response) {
-    if (!response.hasPercentileAccuracy()) {
-      // Such a server ignores a request for exact percentiles.
-      return groups.stream().anyMatch(group -> group.fields.containsKey(QUANTILE_LABEL))
-          ? List.of("percentiles are estimates: the server is too old to compute exact ones")
-          : List.of();
-    }
-    PercentileAccuracy accuracy = response.getPercentileAccuracy();
-    if (response.getStatistics().hasEstimate()) {
+  private static List<String> accuracy(QueryTraceMetricsResponse response) {
+    if (!response.hasPercentileAccuracy() || response.getStatistics().hasEstimate()) {
       return List.of();
     }
+    PercentileAccuracy accuracy = response.getPercentileAccuracy();
     return List.of(
         accuracy.getExact()
             ? "percentiles are exact"

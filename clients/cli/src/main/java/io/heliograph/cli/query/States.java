@@ -1,7 +1,5 @@
 package io.heliograph.cli.query;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesRequest.Subjects;
@@ -51,7 +49,7 @@ public final class States {
   }
 
   /**
-   * Reads the states at the end of a range. An older server has none.
+   * Reads the states at the end of a range.
    *
    * @param service empty for the services, or else the service whose operations to read
    */
@@ -86,16 +84,7 @@ public final class States {
             .setEnvironment(environment)
             .setEndUnixNano(range.getEndUnixNano())
             .build();
-    try {
-      return client.stub(StateServiceGrpc::newBlockingStub).listStates(request).getStatesList();
-    } catch (StatusRuntimeException e) {
-      // With authentication, a server denies the methods that it does not know.
-      if (!Set.of(Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED)
-          .contains(e.getStatus().getCode())) {
-        throw e;
-      }
-      return List.of();
-    }
+    return client.stub(StateServiceGrpc::newBlockingStub).listStates(request).getStatesList();
   }
 
   public Optional<SubjectState> of(GraphNode node) {

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -39,13 +40,13 @@ final class HealthProbe {
   /** Why the server is not current; empty if it is. */
   Optional<String> lag(String scheme, String ip) throws InterruptedException {
     try {
-      // Release 080d914 and earlier ones lack the second path, and their first one is as strict.
-      HttpResponse<String> response = get(scheme, ip, "/readyz/queries");
-      if (response.statusCode() != 200) {
-        return Optional.of(describe(response));
+      for (String path : List.of("/readyz/queries", "/readyz/current")) {
+        HttpResponse<String> response = get(scheme, ip, path);
+        if (response.statusCode() != 200) {
+          return Optional.of(describe(response));
+        }
       }
-      response = get(scheme, ip, "/readyz/current");
-      return response.statusCode() >= 500 ? Optional.of(describe(response)) : Optional.empty();
+      return Optional.empty();
     } catch (IOException e) {
       return Optional.of("cannot reach " + HostAndPort.fromParts(ip, port) + ": " + e);
     }

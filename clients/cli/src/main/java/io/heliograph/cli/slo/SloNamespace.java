@@ -1,7 +1,5 @@
 package io.heliograph.cli.slo;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.ListServiceGroupsRequest;
 import io.heliograph.api.v1.ServiceGroup;
 import io.heliograph.api.v1.ServiceGroupServiceGrpc;
@@ -35,16 +33,9 @@ final class SloNamespace {
   }
 
   private static List<ServiceGroup> namespaces(HeliographClient client) {
-    try {
       return client
           .stub(ServiceGroupServiceGrpc::newBlockingStub)
           .listServiceGroups(ListServiceGroupsRequest.getDefaultInstance())
           .getNamespacesList();
-    } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw e;
-      }
-      return List.of();
-    }
   }
 }

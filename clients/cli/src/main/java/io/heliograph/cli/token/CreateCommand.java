@@ -39,7 +39,7 @@ final class CreateCommand extends ServerCommand {
   private String name = "";
 
   @Option(
-      names = {"--permissions", "--rights"},
+      names = "--permissions",
       paramLabel = "PERMISSION",
       required = true,
       split = ",",

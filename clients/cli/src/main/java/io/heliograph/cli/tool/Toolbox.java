@@ -94,7 +94,7 @@ public final class Toolbox {
   }
 
   private Tool filtered(Tool tool, ServiceFilter filter) {
-    HeliographClient client = Completeness.watching(connection, filter.interceptor(connection));
+    HeliographClient client = Completeness.watching(connection, filter.interceptor());
     return find(bind(client, links.filteredBy(filter)), tool.name());
   }
 

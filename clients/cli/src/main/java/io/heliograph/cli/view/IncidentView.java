@@ -1,14 +1,11 @@
 package io.heliograph.cli.view;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.heliograph.api.text.CauseSentence;
 import io.heliograph.api.v1.AttachedAlert;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.GetIncidentTimelineRequest;
 import io.heliograph.api.v1.GetIncidentTimelineResponse;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.ListAlertsResponse;
@@ -42,15 +39,9 @@ public final class IncidentView {
           Formats.timeSeconds(incident.getStartUnixNano()),
           formatDuration(incident),
           label(incident.getLabel()),
-          title(incident));
+          Formats.printable(incident.getTitle()));
     }
     return list;
-  }
-
-  /** Older servers report no title. */
-  private static String title(Incident incident) {
-    return Formats.printable(
-        incident.getTitle().isEmpty() ? incident.getSummary() : incident.getTitle());
   }
 
   /** The same sentence as in notifications. */
@@ -61,7 +52,7 @@ public final class IncidentView {
   }
 
   private static String formatDuration(Incident incident) {
-    // Older servers do not report the end time.
+    // An incident that a user has resolved has no end while its problem lasts.
     long end =
         incident.getEndUnixNano() != 0 ? incident.getEndUnixNano() : incident.getClosedUnixNano();
     String open = incident.getState() == Incident.State.STATE_RECOVERING ? "recovering" : "open";
@@ -77,7 +68,7 @@ public final class IncidentView {
   /** Prints one incident with its findings, and reads and prints its timeline. */
   public static void print(GetIncidentResponse found, HeliographClient client, Page page) {
     Incident incident = found.getIncident();
-    page.title(title(incident));
+    page.title(Formats.printable(incident.getTitle()));
     if (!incident.getCause().isEmpty()) {
       page.line(cause(incident));
     }
@@ -132,18 +123,11 @@ public final class IncidentView {
       page.title("alerts: " + incident.getAlertCount());
       page.list(alerts(incident.getAlertsList()));
     }
-    try {
-      GetIncidentTimelineResponse timeline =
-          client.incidentTimeline(
-              GetIncidentTimelineRequest.newBuilder().setId(incident.getId()).build());
-      page.title("timeline");
-      print(timeline, page);
-    } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw e;
-      }
-      printHistory(found, page);
-    }
+    GetIncidentTimelineResponse timeline =
+        client.incidentTimeline(
+            GetIncidentTimelineRequest.newBuilder().setId(incident.getId()).build());
+    page.title("timeline");
+    print(timeline, page);
   }
 
   /** Each line of a comment takes a row. */
@@ -196,19 +180,6 @@ public final class IncidentView {
             .map(label -> label.getKey() + "=" + label.getValue())
             .sorted()
             .collect(Collectors.joining(" ")));
-  }
-
-  /** Older servers have no timeline. */
-  private static void printHistory(GetIncidentResponse found, Page page) {
-    page.title("history");
-    Table history = new Table("TIME, UTC", "BY", "~EVENT");
-    for (IncidentEvent event : found.getEventsList()) {
-      history.row(
-          Formats.timeSeconds(event.getTimeUnixNano()),
-          Formats.printable(event.getPrincipal()),
-          Formats.printable(event.getText()));
-    }
-    page.table(history);
   }
 
   private static Listing alerts(List<AttachedAlert> alerts) {

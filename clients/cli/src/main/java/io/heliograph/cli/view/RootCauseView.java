@@ -43,7 +43,7 @@ public final class RootCauseView {
     }
   }
 
-  /** Results of earlier releases have no confidence. */
+  /** The stored cause of an incident may have no confidence. */
   private static String confidence(Suspect suspect) {
     if (suspect.getWeak()) {
       return " (weak evidence)";

@@ -75,7 +75,7 @@ class TokensCommandTest {
   @CsvSource({"--strong,default", "--tenant=shop,shop", "--all-tenants,"})
   void create_isForAllTenantsOnlyOnRequest(String option, String tenant)
       throws InterruptedException {
-    assertThat(run("tokens create agent --rights read " + option)).isZero();
+    assertThat(run("tokens create agent --permissions read " + option)).isZero();
 
     CreateTokenRequest request = (CreateTokenRequest) console.api.takeRequest();
     assertThat(request.getGrant().getAllTenants()).isEqualTo(tenant == null);
@@ -89,10 +89,10 @@ class TokensCommandTest {
       delimiter = '|',
       value = {
         "tokens create a | --permissions",
-        "tokens create a --rights all | (expected: ingest, read, write or administer)",
-        "tokens create a --rights read --tenants a --all-tenants | mutually exclusive",
-        "tokens create a --rights read --for 99999d | --for: too long",
-        "tokens --server 127.0.0.1:1 create a --rights read | must come after the subcommand create",
+        "tokens create a --permissions all | (expected: ingest, read, write or administer)",
+        "tokens create a --permissions read --tenants a --all-tenants | mutually exclusive",
+        "tokens create a --permissions read --for 99999d | --for: too long",
+        "tokens --server 127.0.0.1:1 create a --permissions read | must come after the subcommand create",
         "tokens revoke hg_k7_secret | ID: this is a token's secret"
       })
   void usageError_createsNoToken(String line, String expectedError) {
