@@ -89,11 +89,7 @@ final class QueriesCommand implements Callable<Integer> {
     RaceOptions race =
         options.isQuick()
             ? new RaceOptions(
-                scale * QUICK_SHARE,
-                options.seed(),
-                only,
-                Duration.ZERO,
-                Duration.ZERO)
+                scale * QUICK_SHARE, options.seed(), only, Duration.ZERO, Duration.ZERO)
             : new RaceOptions(
                 scale,
                 options.seed(),
@@ -115,10 +111,10 @@ final class QueriesCommand implements Callable<Integer> {
     }
     boolean hasEqualValues = true;
     for (Signal signal : signals) {
-        FleetRace.Results results =
-            new FleetRace(queries, race, signal).run(isHeldOut, directory(signal, scaleText));
-        write(signal, scaleText, runEnvironment, results.tables());
-        hasEqualValues &= results.hasEqualValues();
+      FleetRace.Results results =
+          new FleetRace(queries, race, signal).run(isHeldOut, directory(signal, scaleText));
+      write(signal, scaleText, runEnvironment, results.tables());
+      hasEqualValues &= results.hasEqualValues();
     }
     return hasEqualValues ? 0 : 1;
   }

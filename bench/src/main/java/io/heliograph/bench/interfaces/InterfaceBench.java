@@ -19,7 +19,9 @@ public final class InterfaceBench {
   /** A cached result, or background work, would distort the server's CPU time per read. */
   public static final List<String> SETTINGS =
       List.of(
-          "--set=query.result-cache-size=0", "--set=detection.enabled=false", "--set=warm-up=false");
+          "--set=query.result-cache-size=0",
+          "--set=detection.enabled=false",
+          "--set=warm-up=false");
 
   private static final Duration SPAN = Duration.ofMinutes(30);
   private static final Duration STEP = Duration.ofSeconds(15);

@@ -33,13 +33,15 @@ record Read(String name, Call<Response> call) {
 
   /** A read over gRPC, whose response is a list of messages. */
   static <M extends Message> Read ofMessages(Supplier<List<M>> call, ToLongFunction<M> items) {
-    return new Read("gRPC", () -> {
-      List<M> messages = call.get();
-      return () ->
-          new Size(
-              messages.stream().mapToLong(items).sum(),
-              messages.stream().mapToLong(Message::getSerializedSize).sum());
-    });
+    return new Read(
+        "gRPC",
+        () -> {
+          List<M> messages = call.get();
+          return () ->
+              new Size(
+                  messages.stream().mapToLong(items).sum(),
+                  messages.stream().mapToLong(Message::getSerializedSize).sum());
+        });
   }
 
   /**
@@ -48,12 +50,14 @@ record Read(String name, Call<Response> call) {
    * @param item a regular expression that matches once for each item
    */
   static Read ofText(String name, Call<byte[]> call, String item) {
-    return new Read(name, () -> {
-      byte[] text = call.send();
-      return () ->
-          new Size(
-              Pattern.compile(item).matcher(new String(text, UTF_8)).results().count(),
-              text.length);
-    });
+    return new Read(
+        name,
+        () -> {
+          byte[] text = call.send();
+          return () ->
+              new Size(
+                  Pattern.compile(item).matcher(new String(text, UTF_8)).results().count(),
+                  text.length);
+        });
   }
 }

@@ -126,12 +126,13 @@ record Reads(
     command.addAll(List.of(arguments));
     command.add("--server=" + server.queryPort());
     return () -> {
-      Process process =
-          new ProcessBuilder(command).redirectErrorStream(true).start();
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       byte[] output = process.getInputStream().readAllBytes();
       int status = process.waitFor();
       if (status != 0) {
-        throw new IOException("heliograph %s exited with status %d: %s".formatted(arguments[0], status, new String(output, UTF_8)));
+        throw new IOException(
+            "heliograph %s exited with status %d: %s"
+                .formatted(arguments[0], status, new String(output, UTF_8)));
       }
       return output;
     };

@@ -30,9 +30,7 @@ record Competitor(
         HELIOGRAPH, server.process(), server.queryPort(), destination, server.store(signal));
   }
 
-  /**
-   * Starts a peer with its default settings. The caller closes the process.
-   */
+  /** Starts a peer with its default settings. The caller closes the process. */
   static Competitor start(PeerProgram peer, Signal signal, Path directory)
       throws IOException, InterruptedException {
     int port = ReservedPorts.next();

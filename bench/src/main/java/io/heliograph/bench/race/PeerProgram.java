@@ -43,7 +43,8 @@ enum PeerProgram {
   /** Starts the program, with its data in {@link #data} and its output beside that. */
   MeasuredProcess start(Path directory, int port) throws IOException {
     List<String> command =
-        List.of(program, "-storageDataPath=" + data(directory), "-httpListenAddr=127.0.0.1:" + port);
+        List.of(
+            program, "-storageDataPath=" + data(directory), "-httpListenAddr=127.0.0.1:" + port);
     return MeasuredProcess.start(command, Files.createDirectories(directory).resolve("server.out"));
   }
 

@@ -9,8 +9,7 @@ package io.heliograph.bench.result;
  * @param unit the unit, such as MB/s
  * @param target the target value; empty if there is none
  */
-public record Figure(
-    String subject, String measure, double value, String unit, String target) {
+public record Figure(String subject, String measure, double value, String unit, String target) {
 
   /** The unit of a ratio. A table shows it in the row of the figures that it compares. */
   public static final String RATIO = "x";

@@ -54,8 +54,7 @@ public final class ReleaseCostBench {
       for (RequestFile file : signals) {
         String name = DataSet.nameOf(file.signal());
         System.err.println("regression: " + name);
-        List<Traffic> traffic =
-            List.of(new Traffic(file), new Traffic(file));
+        List<Traffic> traffic = List.of(new Traffic(file), new Traffic(file));
         ingest(both, traffic, phase);
         ours.beginCount();
         released.beginCount();

@@ -8,10 +8,10 @@ import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.DetectionServiceGrpc;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.GetIncidentTimelineResponse;
-import io.heliograph.api.v1.IncidentServiceGrpc;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
+import io.heliograph.api.v1.IncidentServiceGrpc;
 import io.heliograph.api.v1.LabelIncidentRequest;
 import io.heliograph.api.v1.LabelIncidentResponse;
 import io.heliograph.api.v1.LabelRootCauseRequest;
@@ -84,9 +84,7 @@ class IncidentsCommandTest {
   void incident_is_shown_with_its_baseline_and_timeline() {
     console.api.answer(
         DetectionServiceGrpc.getGetIncidentMethod(),
-        GetIncidentResponse.newBuilder()
-            .setIncident(INCIDENT)
-            .build());
+        GetIncidentResponse.newBuilder().setIncident(INCIDENT).build());
 
     assertThat(console.run("incidents", "8f2c")).isZero();
 

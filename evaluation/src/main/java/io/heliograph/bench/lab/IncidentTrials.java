@@ -143,8 +143,7 @@ final class IncidentTrials {
     try (OtlpTarget target = server.httpTarget(name)) {
       int pass = 0;
       for (Piece piece : pieces) {
-        RequestRewriter rewriter =
-            RequestRewriter.ofPass(pass++, SECONDS.toNanos(at - piece.from));
+        RequestRewriter rewriter = RequestRewriter.ofPass(pass++, SECONDS.toNanos(at - piece.from));
         recording.send(piece.from, piece.to, SIGNALS, rewriter, target);
         at += piece.to - piece.from;
       }

@@ -74,7 +74,8 @@ final class ApiNames {
     type.getValueList()
         .forEach(value ->
             names.add(
-                "enum %s %s=%d".formatted(scope + type.getName(), value.getName(), value.getNumber())));
+                "enum %s %s=%d"
+                    .formatted(scope + type.getName(), value.getName(), value.getNumber())));
   }
 
   private void add(ServiceDescriptorProto service) {

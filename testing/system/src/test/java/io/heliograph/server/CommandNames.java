@@ -34,10 +34,12 @@ final class CommandNames {
         words(option).forEach(word -> names.add(prefix + name + "=" + word));
       }
     }
-    command.subcommands().forEach((name, subcommand) -> {
-      names.add(prefix + name);
-      names.addAll(of(subcommand));
-    });
+    command
+        .subcommands()
+        .forEach((name, subcommand) -> {
+          names.add(prefix + name);
+          names.addAll(of(subcommand));
+        });
     return names;
   }
 

@@ -72,7 +72,8 @@ class DocumentedNamesIT {
   /** The manual has a reference of all settings and APIs, but it shows only some options. */
   private static Set<String> documented(Set<String> names) throws IOException {
     StringBuilder manual = new StringBuilder(Files.readString(Repository.resolve("README.md")));
-    try (DirectoryStream<Path> pages = Files.newDirectoryStream(Repository.resolve("docs"), "*.md")) {
+    try (DirectoryStream<Path> pages =
+        Files.newDirectoryStream(Repository.resolve("docs"), "*.md")) {
       for (Path page : pages) {
         manual.append(Files.readString(page));
       }

@@ -33,9 +33,9 @@ final class SloNamespace {
   }
 
   private static List<ServiceGroup> namespaces(HeliographClient client) {
-      return client
-          .stub(ServiceGroupServiceGrpc::newBlockingStub)
-          .listServiceGroups(ListServiceGroupsRequest.getDefaultInstance())
-          .getNamespacesList();
+    return client
+        .stub(ServiceGroupServiceGrpc::newBlockingStub)
+        .listServiceGroups(ListServiceGroupsRequest.getDefaultInstance())
+        .getNamespacesList();
   }
 }
