@@ -26,7 +26,7 @@ public record LaneRule(int count, long busyBytes) {
     busyBytes = count == 1 ? 0 : busyBytes;
   }
 
-  /** Gives every tenant all lanes, as release 080d914 and earlier ones do. */
+  /** Gives every tenant all lanes. */
   public static LaneRule all(int count) {
     return new LaneRule(count, 0);
   }

@@ -20,10 +20,7 @@ public final class Lanes {
     return frame(count, 0, unixNanos);
   }
 
-  /**
-   * Creates the frame that sets a {@link LaneRule}. Release 080d914 and earlier ones read only the
-   * count.
-   */
+  /** Creates the frame that sets a {@link LaneRule}. */
   public static IngestFrame frame(int count, long busyBytes, long unixNanos) {
     ByteOutput payload = new ByteOutput(16);
     payload.varint(count);

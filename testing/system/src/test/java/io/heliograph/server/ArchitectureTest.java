@@ -256,7 +256,7 @@ class ArchitectureTest {
 
   @Test
   void access_is_used_only_by_the_server_and_depends_on_no_store() {
-    forbid(noClasses().that().resideOutsideOfPackages(ACCESS, UPGRADE, SERVER), ACCESS);
+    forbid(noClasses().that().resideOutsideOfPackages(ACCESS, SERVER), ACCESS);
     forbid(
         noClasses().that().resideInAPackage(ACCESS),
         LOG,
@@ -558,6 +558,7 @@ class ArchitectureTest {
                 ANALYSIS,
                 GATEWAY,
                 RETENTION,
+                UPGRADE,
                 "io.heliograph.profilestore.input..",
                 "io.heliograph.client..",
                 "io.heliograph.cli..",

@@ -1,7 +1,6 @@
 package io.heliograph.upgrade.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdInputStream;
 import io.heliograph.base.encoding.Checksum;
@@ -58,18 +57,16 @@ class ReleasedDataCrashTest {
     Map<String, String> expected = converted(disk.processKill());
     long operations = disk.operations();
     long usedBytes = disk.usedBytes();
-    disk.limitCapacity(usedBytes);
-    assertThatThrownBy(() -> run(disk)).hasMessageStartingWith("not enough free space");
-    for (long freeBytes = 16 << 10; disk.operations() == operations; freeBytes += freeBytes / 8) {
+    for (long freeBytes = 0; upgrade(disk).isNeeded(); freeBytes += 8192 + freeBytes / 8) {
       disk.limitCapacity(usedBytes + freeBytes);
       try {
         run(disk);
+        assertThat(upgrade(disk).isNeeded()).isFalse();
       } catch (IOException e) {
         assertThat(e).hasMessageStartingWith("not enough free space");
         assertThat(disk.operations()).isEqualTo(operations);
       }
     }
-    assertThat(upgrade(disk).isNeeded()).isFalse();
     assertThat(converted(disk)).isEqualTo(expected);
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param isCut whether some pages extend beyond the range and count only in part
  * @param warnings the reasons why the result is incomplete; empty if it is complete
  * @param groups the largest groups in the measured pages, extrapolated to all; unordered, and a
- *     group occurs once per shard. Empty from a server of 77075f8
+ *     group occurs once per shard
  * @param measuredPages the number of sampled pages in which the size of each row was estimated
  */
 public record PageUsage(
