@@ -161,7 +161,7 @@ final class DocumentConsumer implements LogConsumer {
   public void follow(UUID incarnation, int partition, long startOffset) {
     DocumentLogState log = documents.log();
     if (log.followed().incarnation().isEmpty()) {
-      // No earlier frame contains documents: older releases had no document store.
+      // A store that has followed no log is new, so the frames before the start had no documents.
       log.advance(partition, startOffset);
       committed = log.ends();
     }

@@ -1,8 +1,8 @@
 package io.heliograph.documentstore;
 
 /**
- * Removes content that must not be kept. Versions keep their numbers, times and authors, so
- * replicas agree whenever they were upgraded. Thread-safe.
+ * Changes the JSON of documents, such as to remove content that must not be kept. Versions keep
+ * their numbers, times and authors, so replicas agree on the outcome of later changes. Thread-safe.
  */
 public interface DocumentFilter {
 

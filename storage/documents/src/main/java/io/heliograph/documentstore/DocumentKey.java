@@ -39,10 +39,7 @@ public record DocumentKey(String kind, String name, String owner)
 
   private static final String TEAM_DELETION = "access-team-deletion";
 
-  /**
-   * No principal has this name, so releases without teams also let only administrators change a
-   * team.
-   */
+  /** No principal has this name, so only administrators can change a team. */
   private static final String TEAM_OWNER = "role:administrator";
 
   private static final Pattern KIND = Pattern.compile("[a-z][a-z0-9-]{0,39}");

@@ -23,14 +23,17 @@ public final class DocumentStore implements AutoCloseable {
   private final DocumentFeed feed = new DocumentFeed();
   private final DocumentConsumer consumer;
   private final DeletionMasks masks;
+  private final DocumentFilter conversion;
 
   private DocumentStore(
       Path directory,
       LongSupplier nanoTime,
       DiskSpace disk,
       DocumentFilter filter,
+      DocumentFilter conversion,
       DeletionMasks masks,
       Inventory inventory) {
+    this.conversion = conversion;
     this.masks = masks;
     this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk, filter, masks, inventory);
   }
@@ -49,7 +52,7 @@ public final class DocumentStore implements AutoCloseable {
   /**
    * Opens a store that postpones its commits while the disk is exhausted.
    *
-   * @param filter removes content that an earlier release accepted, from files and from the log
+   * @param filter removes content that must not be kept, from files and from changes
    * @param deletions removes the quotations of deleted telemetry
    */
   public static DocumentStore open(
@@ -58,10 +61,10 @@ public final class DocumentStore implements AutoCloseable {
       DiskSpace disk,
       DocumentFilter filter,
       Function<RowDeletion, DocumentFilter> deletions) {
-    return open(directory, nanoTime, disk, filter, deletions, Inventory.NONE);
+    return open(directory, nanoTime, disk, filter, DocumentFilter.NONE, deletions, Inventory.NONE);
   }
 
-  /** Opens a store that records its newest commit in an inventory. */
+  /** Opens a store that converts no documents. */
   public static DocumentStore open(
       Path directory,
       LongSupplier nanoTime,
@@ -69,8 +72,25 @@ public final class DocumentStore implements AutoCloseable {
       DocumentFilter filter,
       Function<RowDeletion, DocumentFilter> deletions,
       Inventory inventory) {
+    return open(directory, nanoTime, disk, filter, DocumentFilter.NONE, deletions, inventory);
+  }
+
+  /**
+   * Opens a store that records its newest commit in an inventory.
+   *
+   * @param conversion gives a document the current shape of its kind whenever it is {@linkplain
+   *     #read read}, whether it came from a file or from the log. The stored JSON stays as it is
+   */
+  public static DocumentStore open(
+      Path directory,
+      LongSupplier nanoTime,
+      DiskSpace disk,
+      DocumentFilter filter,
+      DocumentFilter conversion,
+      Function<RowDeletion, DocumentFilter> deletions,
+      Inventory inventory) {
     return new DocumentStore(
-        directory, nanoTime, disk, filter, new DeletionMasks(deletions), inventory);
+        directory, nanoTime, disk, filter, conversion, new DeletionMasks(deletions), inventory);
   }
 
   /** The effects of deletions of telemetry. */
@@ -117,7 +137,11 @@ public final class DocumentStore implements AutoCloseable {
     return history(tenant, key).stream()
         .filter(kept -> kept.version().version() == version)
         .findFirst()
-        .map(StoredVersion::read);
+        .map(StoredVersion::read)
+        .map(stored ->
+            conversion.appliesTo(key) && !stored.version().isDeleted()
+                ? new Document(stored.version(), conversion.filter(tenant, stored))
+                : stored);
   }
 
   private List<StoredVersion> history(String tenant, DocumentKey key) {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * store it is the only one.
  *
  * <p>The number may be too low, but never too high: it is raised only after the commit is durable.
- * It therefore needs no fsync, and a release that ignores it does no harm.
+ * It therefore needs no fsync.
  */
 final class NewestCommit {
 

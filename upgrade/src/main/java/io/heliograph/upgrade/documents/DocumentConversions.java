@@ -1,0 +1,12 @@
+package io.heliograph.upgrade.documents;
+
+import io.heliograph.upgrade.Conversion;
+import java.util.List;
+
+/** The conversions of the files of alerting. */
+public final class DocumentConversions {
+
+  public static final List<Conversion> ALL = List.of();
+
+  private DocumentConversions() {}
+}
