@@ -63,7 +63,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <armeria.version>1.43.1</armeria.version>
+    <armeria.version>1.44.0</armeria.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -75,9 +75,9 @@
     <netty.version>4.2.22.Final</netty.version>
     <netty-tcnative.version>2.0.87.Final</netty-tcnative.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <opentelemetry.version>1.69.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-instrumentation.version>2.34.0-alpha</opentelemetry-instrumentation.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
     <protobuf.version>4.37.1</protobuf.version>
     <protoc.version>4.37.1</protoc.version>
     <protoc-gen-grpc.version>1.86.0</protoc-gen-grpc.version>
@@ -122,7 +122,7 @@
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-3</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
-      <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId><version>0.28.1</version></dependency>
+      <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId><version>0.28.4</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.85.0</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>

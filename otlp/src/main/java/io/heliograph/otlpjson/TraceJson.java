@@ -36,6 +36,7 @@ final class TraceJson extends RequestJson implements TraceVisitor {
     links(span);
     common.number("droppedLinksCount", span.droppedLinksCount());
     status(span);
+    common.string("type", span.type());
     text.endObject();
   }
 

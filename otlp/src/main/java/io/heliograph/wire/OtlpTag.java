@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * The tags (field number and wire type) of OTLP 1.11's messages for traces, logs and metrics, by
+ * The tags (field number and wire type) of OTLP 1.12's messages for traces, logs and metrics, by
  * message. Messages of the same shape share a class.
  */
 public final class OtlpTag {
@@ -115,6 +115,7 @@ public final class OtlpTag {
     public static final int DROPPED_LINKS_COUNT = 14 << WireType.BITS | WireType.VARINT;
     public static final int STATUS = 15 << WireType.BITS | WireType.LENGTH_DELIMITED;
     public static final int FLAGS = 16 << WireType.BITS | WireType.FIXED32;
+    public static final int TYPE = 17 << WireType.BITS | WireType.LENGTH_DELIMITED;
 
     private Span() {}
   }

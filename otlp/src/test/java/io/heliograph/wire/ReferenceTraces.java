@@ -50,6 +50,7 @@ final class ReferenceTraces implements TraceVisitor {
             .setParentSpanId(Reference.bytes(view.parentSpanIdBytes()))
             .setFlags(view.flags())
             .setName(view.name().utf8())
+            .setType(view.type().utf8())
             .setKindValue(view.kind())
             .setStartTimeUnixNano(view.startUnixNanos())
             .setEndTimeUnixNano(view.endUnixNanos())

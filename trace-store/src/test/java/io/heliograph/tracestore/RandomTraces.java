@@ -167,7 +167,7 @@ final class RandomTraces {
 
   private void addRare(Span.Builder span) {
     if (random.nextInt(5) == 0) {
-      span.setTraceState("vendor=" + random.nextInt(3));
+      span.setTraceState("vendor=" + random.nextInt(3)).setType("rpc.server.call");
     }
     if (random.nextInt(3) == 0) {
       span.setFlags(random.nextInt() & 0x3FF);

@@ -103,7 +103,7 @@ public final class LogRecordView extends SpanContextView {
     return timestamp != 0 && WrongTimeUnit.of(timestamp, receivedUnixNanos) == null;
   }
 
-  /** The SeverityNumber: 0 unspecified, 1 to 24, or one that OTLP 1.11 doesn't know. */
+  /** The SeverityNumber: 0 unspecified, 1 to 24, or one that OTLP 1.12 doesn't know. */
   public int severityNumber() {
     return severityNumber;
   }

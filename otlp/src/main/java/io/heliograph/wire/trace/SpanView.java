@@ -16,6 +16,7 @@ public final class SpanView extends SpanContextView {
   private final Slice traceState = new Slice();
   private final Slice parentSpanId = new Slice();
   private final Slice name = new Slice();
+  private final Slice type = new Slice();
   private final SliceList events = new SliceList();
   private final SliceList links = new SliceList();
   private final Slice status = new Slice();
@@ -42,6 +43,7 @@ public final class SpanView extends SpanContextView {
         case OtlpTag.Span.PARENT_SPAN_ID -> parentSpanId.wrap(cursor);
         case OtlpTag.Span.FLAGS -> flags = cursor.fixed32();
         case OtlpTag.Span.NAME -> name.wrap(cursor);
+        case OtlpTag.Span.TYPE -> type.wrap(cursor);
         case OtlpTag.Span.KIND -> kind = (int) cursor.varint();
         case OtlpTag.Span.START_TIME_UNIX_NANO -> startUnixNanos = cursor.fixed64();
         case OtlpTag.Span.END_TIME_UNIX_NANO -> endUnixNanos = cursor.fixed64();
@@ -92,6 +94,7 @@ public final class SpanView extends SpanContextView {
     traceState.clear();
     parentSpanId.clear();
     name.clear();
+    type.clear();
     events.clear(array);
     links.clear(array);
     status.clear();
@@ -143,7 +146,12 @@ public final class SpanView extends SpanContextView {
     return name;
   }
 
-  /** The SpanKind's number, which may be one that OTLP 1.11 doesn't know. */
+  /** The semantic convention that the span follows, such as {@code http.server.request}. */
+  public Slice type() {
+    return type;
+  }
+
+  /** The SpanKind's number, which may be one that OTLP 1.12 doesn't know. */
   public int kind() {
     return kind;
   }
@@ -189,7 +197,7 @@ public final class SpanView extends SpanContextView {
     return status;
   }
 
-  /** The StatusCode's number: 0 unset, 1 ok, 2 error, or one that OTLP 1.11 doesn't know. */
+  /** The StatusCode's number: 0 unset, 1 ok, 2 error, or one that OTLP 1.12 doesn't know. */
   public int statusCode() {
     return statusCode;
   }

@@ -38,6 +38,7 @@ final class SpanCheck implements ItemCheck {
             hasValidParentId = cursor.length() == 0 || cursor.length() == OtlpId.SPAN_ID_BYTES;
         case OtlpTag.Span.TRACE_STATE -> values.string(cursor, "trace_state");
         case OtlpTag.Span.NAME -> values.string(cursor, "name");
+        case OtlpTag.Span.TYPE -> values.string(cursor, "type");
         case OtlpTag.Span.ATTRIBUTES -> attributes += values.attributes(cursor, "attributes");
         case OtlpTag.Span.EVENTS -> event();
         case OtlpTag.Span.LINKS -> link();

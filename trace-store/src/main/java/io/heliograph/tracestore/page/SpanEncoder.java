@@ -27,6 +27,7 @@ public final class SpanEncoder {
   private final BytesColumn statusMessages;
   private final LongColumn statusBare;
   private final BytesColumn traceStates;
+  private final BytesColumn types;
   private final LongColumn flags;
   private final LongColumn droppedAttributes;
   private final LongColumn droppedEvents;
@@ -55,6 +56,7 @@ public final class SpanEncoder {
     statusMessages = page.bytes(SpanColumns.STATUS_MESSAGE);
     statusBare = page.longs(SpanColumns.STATUS_BARE);
     traceStates = page.bytes(SpanColumns.TRACE_STATE);
+    types = page.bytes(SpanColumns.TYPE);
     flags = page.longs(SpanColumns.FLAGS);
     droppedAttributes = page.longs(SpanColumns.DROPPED_ATTRIBUTES);
     droppedEvents = page.longs(SpanColumns.DROPPED_EVENTS);
@@ -96,6 +98,7 @@ public final class SpanEncoder {
     out.varintUnlessDefault(OtlpTag.Span.DROPPED_LINKS_COUNT, OptionalLongs.at(droppedLinks, row));
     status(row);
     out.fixed32UnlessDefault(OtlpTag.Span.FLAGS, (int) OptionalLongs.at(flags, row));
+    types.writeUnlessEmpty(row, out, OtlpTag.Span.TYPE);
     out.end();
   }
 

@@ -48,6 +48,7 @@ public final class SpanPageBuilder implements AutoCloseable {
   private final OptionalBytes statusMessages;
   private final OptionalLongs statusBare;
   private final OptionalBytes traceStates;
+  private final OptionalBytes types;
   private final OptionalLongs flags;
   private final OptionalLongs droppedAttributes;
   private final OptionalLongs droppedEvents;
@@ -75,6 +76,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     statusMessages = new OptionalBytes(page, SpanColumns.STATUS_MESSAGE);
     statusBare = new OptionalLongs(page, SpanColumns.STATUS_BARE);
     traceStates = new OptionalBytes(page, SpanColumns.TRACE_STATE);
+    types = new OptionalBytes(page, SpanColumns.TYPE);
     flags = new OptionalLongs(page, SpanColumns.FLAGS);
     droppedAttributes = new OptionalLongs(page, SpanColumns.DROPPED_ATTRIBUTES);
     droppedEvents = new OptionalLongs(page, SpanColumns.DROPPED_EVENTS);
@@ -106,6 +108,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     kinds.add(span.kind());
     addStatus(row, span);
     traceStates.set(row, span.traceState());
+    types.set(row, span.type());
     flags.set(row, span.flags() & 0xFFFF_FFFFL);
     addDropped(row, span);
     logOffsets.add(logOffset);
@@ -177,6 +180,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     statusMessages.finish(rows);
     statusBare.finish(rows);
     traceStates.finish(rows);
+    types.finish(rows);
     flags.finish(rows);
     droppedAttributes.finish(rows);
     droppedEvents.finish(rows);

@@ -54,6 +54,7 @@ final class TraceGenerator {
             .setSpanId(OtlpValues.id(random, 8))
             .setTraceState("vendor=" + random.nextInt(10))
             .setFlags(0x101)
+            .setType(parents.isEmpty() ? "http.server.request" : "")
             .setName(OPERATIONS.get(random.nextInt(OPERATIONS.size())))
             .setKindValue(random.nextInt(6))
             .setStartTimeUnixNano(start)
