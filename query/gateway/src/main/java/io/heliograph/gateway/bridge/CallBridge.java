@@ -147,8 +147,9 @@ public final class CallBridge {
       int messages) {
     try (SafeCloseable ignored = context.push()) {
       call.start(listener, forwarded(context));
+      // Any earlier, the call's own error would start a response, which the timeout then cuts off.
       var _ =
-          context.whenRequestCancelling().thenAccept(cause -> call.cancel("request ended", cause));
+          context.whenRequestCancelled().thenAccept(cause -> call.cancel("request ended", cause));
       call.request(messages);
       call.sendMessage(request);
       call.halfClose();

@@ -8,12 +8,15 @@ import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.metric.NoopMeterRegistry;
 import com.linecorp.armeria.server.HttpService;
+import com.linecorp.armeria.server.RequestTimeoutException;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.grpc.Status;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.ResponseCompression;
 import io.heliograph.receiver.connection.EventLoops;
 import io.heliograph.receiver.connection.PortGuard;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The port for the UI and all query clients. Thread-safe.
@@ -157,6 +161,7 @@ public final class QueryPort implements AutoCloseable {
             .bossGroupFactory(name -> EventLoops.start(1, name))
             .meterRegistry(NoopMeterRegistry.get())
             .requestTimeout(requestTimeout)
+            .errorHandler(QueryPort::timeoutError)
             .idleTimeout(IDLE_TIMEOUT)
             .maxRequestLength(REQUEST_BYTES_MAX)
             .http1MaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
@@ -167,6 +172,17 @@ public final class QueryPort implements AutoCloseable {
     guard.listen(builder, address);
     base.install(builder);
     return builder;
+  }
+
+  /** A query usually ends at its own time limit. This is the error of one that could not. */
+  private static @Nullable HttpResponse timeoutError(
+      ServiceRequestContext context, Throwable cause) {
+    return cause instanceof RequestTimeoutException
+        ? GrpcErrors.toResponse(
+            Status.DEADLINE_EXCEEDED.withDescription(
+                "no response within %d s: the server is overloaded; retry, or narrow the query"
+                    .formatted(context.config().requestTimeoutMillis() / 1_000)))
+        : null;
   }
 
   /** A scrape reads the JVM's files in /proc, and waits for any other collection of the metrics. */
