@@ -47,6 +47,7 @@ final class SpanColumns {
 
   /** Optional. */
   static final ColumnKey TRACE_STATE = ColumnKey.intrinsic("trace.state");
+
   static final ColumnKey TYPE = ColumnKey.intrinsic("type");
 
   /** Optional. */

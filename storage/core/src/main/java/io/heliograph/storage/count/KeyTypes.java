@@ -8,21 +8,26 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Collects attribute keys with the types of their values. Confined to one thread. */
 public final class KeyTypes {
 
-  /** The memory overhead of a key in bytes, excluding its name. */
-  private static final int KEY_BYTES = 160;
+  /** The memory of a key, here and in the result, excluding the two copies of its name. */
+  private static final int KEY_BYTES = 240;
+
+  private static final Comparator<LevelKey> ORDER =
+      Comparator.comparing(LevelKey::key).thenComparing(LevelKey::level);
 
   private record LevelKey(Bytes key, Level level) {}
 
   private final SearchBudget budget;
-  private final Map<LevelKey, Set<ValueType>> keys = new HashMap<>();
+
+  /** Sorted while the scan checks the query's time. There can be a million keys. */
+  private final Map<LevelKey, Set<ValueType>> keys = new TreeMap<>(ORDER);
 
   public KeyTypes(SearchBudget budget) {
     this.budget = budget;
@@ -49,16 +54,13 @@ public final class KeyTypes {
   }
 
   private Set<ValueType> reserve(LevelKey key) {
-    budget.reserve(KEY_BYTES + key.key().length());
+    budget.reserve(KEY_BYTES + 2L * key.key().length());
     return EnumSet.noneOf(ValueType.class);
   }
 
   /** Returns the keys, sorted by code point and then by level. */
   public List<AttributeKey> keys() {
     return keys.entrySet().stream()
-        .sorted(
-            Map.Entry.comparingByKey(
-                Comparator.comparing(LevelKey::key).thenComparing(LevelKey::level)))
         .map(key ->
             new AttributeKey(key.getKey().key().utf8(), key.getKey().level(), key.getValue()))
         .toList();
