@@ -1,4 +1,4 @@
-# The part of soak that looks for new failures: Java tests with new seeds, upgrades, and the fuzzers.
+# The part of soak that looks for new failures: Java tests with new seeds, an upgrade, and the fuzzers.
 
 # Runs all Java tests $1 times in their long form, each time with a new seed. This includes the tests
 # that need versitygw, Prometheus, promtool and the Collector.
@@ -15,31 +15,26 @@ soak_seeds() {
     explore "seed-$seed" "-Dheliograph.test.seed=$seed" -Dheliograph.test.long=true verify
     round=$((round + 1))
   done
-  soak_upgrades
+  soak_upgrade
 }
 
-# Builds each release that has shards from Git history, and upgrades a cluster of it under load.
-soak_upgrades() {
-  for data in "$root"/testing/data/released/*/; do
-    release=$(basename -- "$data")
-    # A directory RELEASE-SUBJECT only adds data to its release.
-    case $release in *-* | '*') continue ;; esac
-    git -C "$root" cat-file -e "$release^{commit}" ||
-      fail "this clone's history lacks release $release; run git fetch --unshallow"
-    git -C "$root" cat-file -e "$release:docs/sharding.md" 2>/dev/null || continue
-    tree=$root/target/soak/release-$release
-    say "rolling upgrade from $release"
-    if [ ! -d "$tree" ]; then
-      mkdir -p "$tree.new"
-      git -C "$root" archive "$release" | tar -x -C "$tree.new"
-      mv "$tree.new" "$tree"
-    fi
-    # Any command of the server makes the launcher build its jars.
-    "$tree/heliograph" verify --help >/dev/null || fail "the build of release $release failed, see above"
-    explore "upgrade-$release" -pl testing/system -am -Dit.test=RollingUpgradeIT \
-      -Dfailsafe.failIfNoSpecifiedTests=false "-Dheliograph.test.upgradeFrom=$tree" \
-      test-compile failsafe:integration-test failsafe:verify
-  done
+# Builds the previous release from Git history, and upgrades a cluster of it under load.
+soak_upgrade() {
+  release=$(sed -n 's/^## \([^ ,]*\),.*/\1/p' "$root/CHANGELOG.md" | head -n 1)
+  git -C "$root" cat-file -e "$release^{commit}" ||
+    fail "this clone's history lacks release $release; run git fetch --unshallow"
+  tree=$root/target/soak/release-$release
+  say "rolling upgrade from $release"
+  if [ ! -d "$tree" ]; then
+    mkdir -p "$tree.new"
+    git -C "$root" archive "$release" | tar -x -C "$tree.new"
+    mv "$tree.new" "$tree"
+  fi
+  # Any command of the server makes the launcher build its jars.
+  "$tree/heliograph" verify --help >/dev/null || fail "the build of release $release failed, see above"
+  explore "upgrade-$release" -pl testing/system -am -Dit.test=RollingUpgradeIT \
+    -Dfailsafe.failIfNoSpecifiedTests=false "-Dheliograph.test.upgradeFrom=$tree" \
+    test-compile failsafe:integration-test failsafe:verify
 }
 
 # shellcheck disable=SC2030,SC2031 # JAZZER_FUZZ is set for one command

@@ -12,7 +12,7 @@ the system simulation with N seeds (500), on a single server and on shards.
 Progress is saved in target/soak, so an interrupted run resumes. The result is
 written to bench/results/soak.md.
 
-Then it runs the Java tests with new seeds, a rolling upgrade from each release with shards (not with
+Then it runs the Java tests with new seeds, a rolling upgrade from the previous release (not with
 --seeds 0), each fuzzer, and the slow checks of the UI.
 
 Then three zones, each with a Kafka broker and a server in a network namespace, are cut off, killed,

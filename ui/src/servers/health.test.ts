@@ -56,6 +56,13 @@ test.each<[string, ClusterStatusJson, string, string, RegExp[]]>([
   ["there is no leader", kafka("IIO"), "error", "2 servers, no writes", [/no leader/]],
   ["Kafka does not answer", kafka(""), "error", "2 servers, no writes", [/is unreachable/]],
   [
+    "an upgrade is unfinished",
+    { version: 1, olderServers: ["b"] },
+    "warn",
+    "2 servers, warning",
+    [/^The upgrade is unfinished: the cluster stays at version 1, .* wait for b\.$/],
+  ],
+  [
     "no server holds the lease",
     { leaseHolder: "" },
     "warn",

@@ -20,6 +20,7 @@ export function problemsOf(cluster: Cluster, shards: readonly Shard[]): Problem[
   const all = [
     ...kafkaProblems(cluster.kafka, "this server"),
     ...leaseProblems(cluster),
+    ...upgradeProblems(cluster),
     ...cluster.servers.flatMap(serverProblems),
     ...cluster.servers.flatMap(backupProblems),
     ...otherShards(shards).flatMap(shardProblems),
@@ -145,6 +146,11 @@ function leaseProblems({ leaseHolder, servers }: Cluster): Problem[] {
         },
       ]
     : [];
+}
+
+function upgradeProblems({ version, olderServers }: Cluster): Problem[] {
+  const text = `The upgrade is unfinished: the cluster stays at version ${version}, and new features and uploads of upgraded servers wait for ${olderServers.join(", ")}.`;
+  return olderServers.length === 0 ? [] : [{ tone: "warn", text }];
 }
 
 /** A stopped server is not a problem: the shutdown was intentional. */

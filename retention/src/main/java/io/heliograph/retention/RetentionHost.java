@@ -44,13 +44,19 @@ public interface RetentionHost {
   long trustedUnixNanos();
 
   /** The running servers of this shard that may be too old to apply decisions. */
-  List<String> olderServers();
+  default List<String> olderServers() {
+    return List.of();
+  }
 
   /** Whether all running servers of this shard can execute decisions that contain LogQL. */
-  boolean doAllRunLogql();
+  default boolean doAllRunLogql() {
+    return true;
+  }
 
   /** Whether all running servers of this shard can restrict a rule for series to a scope. */
-  boolean doAllMaskSeries();
+  default boolean doAllMaskSeries() {
+    return true;
+  }
 
   /**
    * Waits until this server's stores have applied all acknowledged frames.

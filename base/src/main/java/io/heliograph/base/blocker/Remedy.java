@@ -44,6 +44,7 @@ public enum Remedy {
   RECOVER_OBJECTS("recover the objects, or start a server that still has the data"),
   REPAIR_GARBAGE_COLLECTION(
       "check the permission to delete objects; if the server's log names a corrupt snapshot, delete it"),
+  FINISH_UPGRADE("finish the upgrade; heliograph servers shows the servers that hold it back"),
   TAKE_OVER(
       "if the original is gone for good, start once with object-store.take-over=true; to run beside it, set object-store.read-only=true"),
   LEAVE_ARCHIVE("stop this server, or move it to another prefix"),

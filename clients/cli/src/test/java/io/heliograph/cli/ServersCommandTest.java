@@ -58,6 +58,7 @@ class ServersCommandTest {
                 .setLagNanos(42_000_000_000L)
                 .setTrouble("disk full"))
         .addServers(server("c", ClusterServer.State.STATE_SILENT, START + 100))
+        .setVersion(2)
         .setLeaseHolder("a")
         .setLeaseEpoch(8)
         .setLeaseUnixNano(NOW_UNIX_NANOS - 60_000_000_000L)
@@ -90,6 +91,7 @@ class ServersCommandTest {
             a       ready      none  leader, this server  11-14 22:13:20  0.1.0    http://a:4319
             b       behind  42.00 s                       11-14 22:13:20  0.1.0    http://b:4319
             c       silent                                11-14 22:13:20  0.1.0    http://c:4319
+            Cluster version 2
 
             Lease
             held by a since 2023-11-14 22:12:20 UTC, epoch 8
@@ -111,6 +113,13 @@ class ServersCommandTest {
             none: no object store is configured
             """);
     assertThat(console.err()).isEqualTo("b: disk full\n");
+  }
+
+  @Test
+  void unfinished_upgrade_names_the_servers_that_hold_it_back() {
+    assertThat(run(cluster().addOlderServers("b").addOlderServers("c"), "servers")).isZero();
+
+    assertThat(console.err()).containsPattern("the upgrade is unfinished.*: b, c\n");
   }
 
   @Test

@@ -206,23 +206,6 @@ public final class KafkaIngestLog implements IngestLog {
     }
   }
 
-  /**
-   * Writes a record at which every server of a version without shards stops consuming. Such a
-   * server would otherwise serve queries from this topic's data alone.
-   *
-   * @return whether Kafka has acknowledged the record
-   */
-  public CompletableFuture<Boolean> markSharded() {
-    CompletableFuture<Boolean> isWritten = new CompletableFuture<>();
-    connections
-        .writer()
-        .write(
-            RecordLayout.shardedMark(numbering),
-            knownEnd(),
-            offset -> isWritten.complete(offset >= 0));
-    return isWritten;
-  }
-
   /** The topic and the connection settings. */
   public KafkaLogConfig config() {
     return config;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import java.util.UUID;
@@ -27,9 +28,14 @@ final class RecordLayout {
   /** {@code HGKR}. */
   private static final int MAGIC = 0x524B4748;
 
+  /** The version of all records except heartbeats. */
   private static final int VERSION = 1;
+
   private static final int MARK_KIND = 0;
+
+  /** A mark that is only read: topics with a shard map can still have it. */
   private static final int SHARDED_MARK_KIND = 254;
+
   private static final int CLAIM_KIND = 255;
   private static final int COMPRESSED = 1;
   private static final int HAS_REQUEST_ID = 2;
@@ -45,16 +51,11 @@ final class RecordLayout {
   private RecordLayout() {}
 
   static byte[] mark(OffsetMapping numbering) {
-    return begin(NUMBERING_END, MARK_KIND, 0, 0, numbering).toByteArray();
-  }
-
-  /** A mark of a kind that versions without shards do not know, so they stop before it. */
-  static byte[] shardedMark(OffsetMapping numbering) {
-    return begin(NUMBERING_END, SHARDED_MARK_KIND, 0, 0, numbering).toByteArray();
+    return begin(NUMBERING_END, VERSION, MARK_KIND, 0, 0, numbering).toByteArray();
   }
 
   static byte[] claim(OffsetMapping numbering) {
-    return begin(NUMBERING_END, CLAIM_KIND, 0, 0, numbering).toByteArray();
+    return begin(NUMBERING_END, VERSION, CLAIM_KIND, 0, 0, numbering).toByteArray();
   }
 
   /**
@@ -69,7 +70,7 @@ final class RecordLayout {
             + tenant.length
             + (compressed == null ? frame.payloadLength() : compressed.length);
     int flags = (compressed == null ? 0 : COMPRESSED) | (request == null ? 0 : HAS_REQUEST_ID);
-    ByteOutput out = begin(length, frame.kind().code(), flags, tenant.length, numbering);
+    ByteOutput out = begin(length, versionOf(frame), frame.kind().code(), flags, tenant.length, numbering);
     out.u64(frame.receivedUnixNanos());
     out.u32(frame.payloadLength());
     out.u8(frame.formatVersion() & 0xFF);
@@ -86,11 +87,19 @@ final class RecordLayout {
     return out.array().length == length ? out.array() : out.toByteArray();
   }
 
+  /**
+   * A heartbeat's format version is the cluster version. An older server must not read beyond such
+   * a frame, and it stops only at a record with an unknown version.
+   */
+  private static int versionOf(IngestFrame frame) {
+    return frame.kind() == FrameKind.HEARTBEAT ? Math.max(VERSION, frame.formatVersion()) : VERSION;
+  }
+
   private static ByteOutput begin(
-      int length, int kind, int flags, int tenantLength, OffsetMapping numbering) {
+      int length, int version, int kind, int flags, int tenantLength, OffsetMapping numbering) {
     ByteOutput out = new ByteOutput(length);
     out.u32(MAGIC);
-    out.u8(VERSION);
+    out.u8(version);
     out.u8(kind);
     out.u8(flags);
     out.u8(tenantLength);
@@ -110,8 +119,9 @@ final class RecordLayout {
       return new TopicRecord.Foreign();
     }
     int version = in.u8();
-    if (version != VERSION) {
-      return new TopicRecord.Newer("version " + version + " (expected: " + VERSION + ")");
+    if (version > ClusterVersion.CURRENT) {
+      return new TopicRecord.Newer(
+          "cluster version " + version + " (expected: at most " + ClusterVersion.CURRENT + ")");
     }
     int kind = in.u8();
     int flags = in.u8();

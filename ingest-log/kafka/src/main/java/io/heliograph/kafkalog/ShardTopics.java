@@ -196,37 +196,11 @@ public final class ShardTopics implements AutoCloseable {
    */
   public List<IngestFrame> heartbeats(String name, Duration duration) throws InterruptedException {
     KafkaLogConfig topic = config.withTopic(name);
-    try {
-      return heartbeats(topic, TopicState.of(describe(name).get()).id(), duration);
+    try (HeartbeatReader reader = new HeartbeatReader(topic, TopicState.of(describe(name).get()).id())) {
+      return reader.listen(duration, _ -> false);
     } catch (ExecutionException | KafkaException e) {
       throw TopicException.ofOpening(topic, e);
     }
-  }
-
-  private static List<IngestFrame> heartbeats(
-      KafkaLogConfig topic, UUID topicId, Duration duration) {
-    List<IngestFrame> frames = new ArrayList<>();
-    try (TopicCursor cursor = new TopicCursor(topic, OffsetMapping.tagOf(topicId));
-        FrameDecoder decoder = new FrameDecoder()) {
-      cursor.seek(cursor.endOffset(TIMEOUT));
-      long deadline = System.nanoTime() + duration.toNanos();
-      for (long remainingNanos = duration.toNanos();
-          remainingNanos > 0;
-          remainingNanos = deadline - System.nanoTime()) {
-        Fetched next = cursor.next(Duration.ofNanos(remainingNanos));
-        if (next != null
-            && next.record() instanceof TopicRecord.Frame record
-            && record.stored().kind() == FrameKind.HEARTBEAT) {
-          // The decoder reuses its array.
-          Optional.ofNullable(decoder.decode(record))
-              .ifPresent(frame ->
-                  frames.add(
-                      frame.withPayload(
-                          frame.payload().clone(), frame.payloadOffset(), frame.payloadLength())));
-        }
-      }
-    }
-    return frames;
   }
 
   /** Waits a few seconds for records in flight, then fails them. */

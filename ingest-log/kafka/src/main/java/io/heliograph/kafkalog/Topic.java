@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -179,6 +180,12 @@ final class Topic implements AutoCloseable {
       }
     }
     throw failure;
+  }
+
+  /** The IDs of the topics that this client may describe, by name. */
+  Map<String, UUID> list() throws ExecutionException, InterruptedException {
+    return admin.listTopics().listings().get().stream()
+        .collect(Collectors.toMap(TopicListing::name, listed -> TopicState.idOf(listed.topicId())));
   }
 
   TopicState state() throws ExecutionException, InterruptedException {

@@ -112,8 +112,7 @@ final class TopicCursor implements AutoCloseable {
         }
         case TopicRecord.Claim(OffsetMapping numbering) ->
             claimed = claimed.or(() -> Optional.of(numbering));
-        case TopicRecord.Newer(String detail) ->
-            throw new TopicException(config, "written by a newer Heliograph version: " + detail);
+        case TopicRecord.Newer newer -> throw TopicException.ofNewer(config, newer);
         case TopicRecord.Foreign _, TopicRecord.Corrupt _ -> {}
       }
       offset = next.offset() + 1;

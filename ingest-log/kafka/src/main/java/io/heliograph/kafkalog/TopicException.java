@@ -29,6 +29,14 @@ public final class TopicException extends RuntimeException {
         : message;
   }
 
+  static TopicException ofNewer(KafkaLogConfig config, TopicRecord.Newer record) {
+    return new TopicException(
+        config,
+        "written by a newer Heliograph version: "
+            + record.description()
+            + "; a cluster cannot be downgraded, so install its release on this server");
+  }
+
   /** Names the remedy if the client properties need a class that is not on the class path. */
   static TopicException ofOpening(KafkaLogConfig config, Throwable cause) {
     Throwable root = Throwables.getRootCause(cause);

@@ -1,12 +1,23 @@
 package io.heliograph.kafkalog;
 
 import com.google.common.base.Throwables;
+import io.heliograph.base.upgrade.ClusterVersion;
+import io.heliograph.ingestlog.IngestFrame;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.slf4j.Logger;
@@ -23,6 +34,9 @@ public final class TopicProbe implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int POLLS_PER_WARNING = 30;
+
+  /** Each topic that is being read has a Kafka consumer. */
+  private static final int CONCURRENT_READS_MAX = 32;
 
   private final KafkaLogConfig config;
   private final Topic topic;
@@ -73,6 +87,54 @@ public final class TopicProbe implements AutoCloseable {
   public boolean isInitialized() {
     try (TopicCursor cursor = new TopicCursor(config, OffsetMapping.tagOf(id))) {
       return cursor.numbering(config.startTimeout()).isPresent();
+    } catch (KafkaException e) {
+      throw TopicException.ofOpening(config, e);
+    }
+  }
+
+  /**
+   * Returns a heartbeat of the current cluster version from the end of the topic. Without one, it
+   * returns the heartbeats that arrive within {@code round}.
+   *
+   * @throws TopicException if a newer version has written to the topic
+   */
+  public List<IngestFrame> heartbeats(Duration round) {
+    return heartbeats(config, id, round);
+  }
+
+  /**
+   * The same for other topics, which are read at the same time. One that cannot be read is skipped,
+   * so that a shard's outage or ACLs do not keep the servers of another from starting.
+   */
+  public List<IngestFrame> heartbeatsOfOthers(Predicate<String> names, Duration round)
+      throws InterruptedException {
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(CONCURRENT_READS_MAX, Thread.ofVirtual().factory())) {
+      List<Callable<List<IngestFrame>>> reads = new ArrayList<>();
+      topic
+          .list()
+          .forEach((name, topicId) -> {
+            if (names.test(name) && !name.equals(name())) {
+              reads.add(() -> heartbeats(config.withTopic(name), topicId, round));
+            }
+          });
+      return threads.invokeAll(reads).stream()
+          .filter(read -> read.state() == Future.State.SUCCESS)
+          .flatMap(read -> read.resultNow().stream())
+          .toList();
+    } catch (ExecutionException | KafkaException e) {
+      throw TopicException.ofOpening(config, e);
+    }
+  }
+
+  private static List<IngestFrame> heartbeats(KafkaLogConfig config, UUID id, Duration round) {
+    Predicate<IngestFrame> isCurrent = frame -> frame.formatVersion() == ClusterVersion.CURRENT;
+    try (HeartbeatReader reader = new HeartbeatReader(config, id)) {
+      if (reader.isEmpty()) {
+        return List.of();
+      }
+      List<IngestFrame> current = reader.last().stream().filter(isCurrent).toList();
+      return current.isEmpty() ? reader.listen(round, isCurrent) : current;
     } catch (KafkaException e) {
       throw TopicException.ofOpening(config, e);
     }

@@ -28,10 +28,13 @@ public record TopicState(UUID id, List<Replica> replicas) {
 
   static TopicState of(TopicDescription topic) {
     TopicPartitionInfo partition = topic.partitions().getFirst();
-    Uuid id = topic.topicId();
     return new TopicState(
-        new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()),
+        idOf(topic.topicId()),
         partition.replicas().stream().map(node -> replica(node, partition)).toList());
+  }
+
+  static UUID idOf(Uuid id) {
+    return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
   }
 
   private static Replica replica(Node node, TopicPartitionInfo partition) {

@@ -73,7 +73,6 @@ class KafkaIngestLogTest extends FakeKafkaTestBase {
       assertThat(log.append(TestFrames.frame(0)).join()).isEqualTo(TopicWriter.FAILING);
       assertThat(log.rejection()).contains(TopicWriter.FAILING);
       assertThat(log.acknowledgedOffset(0, FakeKafka.TIMEOUT)).isEmpty();
-      assertThat(log.markSharded()).isCompletedWithValue(false);
       assertThat(log.statistics().isFailing()).isTrue();
       assertThat(log.failure())
           .contains(
@@ -81,7 +80,7 @@ class KafkaIngestLogTest extends FakeKafkaTestBase {
                   "topic log at memory: cannot be written: too few replicas", Remedy.CHECK_KAFKA));
 
       kafka.writeError = null;
-      assertThat(log.markSharded()).isCompletedWithValue(true);
+      assertThat(log.acknowledgedOffset(0, FakeKafka.TIMEOUT)).isPresent();
       assertThat(log.failure()).isEmpty();
       assertThat(log.rejection()).isEmpty();
       assertThat(LogContents.read(log, 0).ids()).isEmpty();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
@@ -147,7 +148,7 @@ class KafkaLogReaderTest extends FakeKafkaTestBase {
   @Test
   void record_ofANewerVersion_stopsTheReaderForGood() {
     byte[] newer = RecordLayout.mark(numbering);
-    newer[4]++;
+    newer[4] = ClusterVersion.CURRENT + 1;
     topic().write(newer);
     Topics.append(log, 1);
 

@@ -3,6 +3,7 @@ package io.heliograph.kafkalog;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.PayloadCompressor;
@@ -90,10 +91,23 @@ class RecordLayoutTest {
   }
 
   @Test
-  void shardedMark_hasAKindThatVersionsWithoutShardsDoNotKnow() {
-    byte[] mark = RecordLayout.shardedMark(NUMBERING);
+  void heartbeat_hasTheClusterVersionAsItsRecordVersion() {
+    for (int version = ClusterVersion.PREVIOUS; version <= ClusterVersion.CURRENT + 1; version++) {
+      IngestFrame beat = new IngestFrame(FrameKind.HEARTBEAT, "t", 5, version, new byte[0], 0, 0, null);
+      byte[] record = RecordLayout.frame(NUMBERING, beat, null);
 
-    assertThat(mark[5]).isEqualTo((byte) 254);
+      assertThat(record[4]).isEqualTo((byte) version);
+      assertThat(RecordLayout.read(record, NUMBERING.topicTag()))
+          .isInstanceOf(
+              version > ClusterVersion.CURRENT ? TopicRecord.Newer.class : TopicRecord.Frame.class);
+    }
+  }
+
+  @Test
+  void shardedMark_isReadAsAMark() {
+    byte[] mark = RecordLayout.mark(NUMBERING);
+    mark[5] = (byte) 254;
+
     assertThat(RecordLayout.read(mark, NUMBERING.topicTag()))
         .isEqualTo(new TopicRecord.Mark(NUMBERING));
   }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.LogEntry;
@@ -199,7 +200,7 @@ class SharedTopicIT {
       assertThat(LogContents.read(log, 0).ids().values()).containsExactly(1L);
 
       byte[] newer = RecordLayout.mark(new OffsetMapping(0, 0, 0));
-      newer[4]++;
+      newer[4] = ClusterVersion.CURRENT + 1;
       Topics.write(config, newer);
       Topics.append(log, 2);
 

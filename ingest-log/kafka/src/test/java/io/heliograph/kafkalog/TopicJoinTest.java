@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FragileConsumer;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.LogEntry.Delivered;
@@ -132,7 +133,7 @@ class TopicJoinTest extends FakeKafkaTestBase {
   void topic_ofANewerVersion_isNotJoined() {
     kafka.create(config.topic());
     byte[] newer = RecordLayout.mark(numbering(0));
-    newer[4]++;
+    newer[4] = ClusterVersion.CURRENT + 1;
     topic().write(newer);
 
     assertThatThrownBy(this::open).hasMessageContaining("written by a newer Heliograph version");

@@ -55,7 +55,7 @@ final class HaPair {
    */
   record Shared(
       Elections elections,
-      Supplier<HaTracker.Peers> peers,
+      boolean hasPeers,
       long timeoutMillis,
       long heldBytesMax,
       AtomicLong freeBytes) {}
@@ -161,23 +161,20 @@ final class HaPair {
    * restart. A standby's samples then wait for one timeout, unless these senders share no series.
    */
   boolean mayHaveUnknownOwners(long nowMillis) {
-    HaTracker.Peers peers = shared.peers.get();
-    return peers == HaTracker.Peers.OLDER
-        || ((peers == HaTracker.Peers.CURRENT || !isFirstElection)
-            && nowMillis - duplicateMillis < 2 * SCRAPE_INTERVAL_MILLIS);
+    return (shared.hasPeers || !isFirstElection)
+        && nowMillis - duplicateMillis < 2 * SCRAPE_INTERVAL_MILLIS;
   }
 
   /**
    * Assumes that a series is stored as far as the election says, if this server cannot know better:
-   * the other replica has sent nothing since this server started, or sends to an older server.
+   * the other replica has sent nothing since this server started.
    *
    * @param isElected whether the sender is. The other replica is then its predecessor
    */
   void assumeStored(SeriesOwner series, int bucket, Election election, boolean isElected) {
     ScrapeTimes stored = isElected ? election.from() : election.stored();
     long lastMillis = isElected ? stored.newestMillis() : election.seenMillis();
-    if (shared.peers.get() == HaTracker.Peers.OLDER
-        || (lastMillis < createdMillis && !series.isOwned())) {
+    if (lastMillis < createdMillis && !series.isOwned()) {
       series.assumeStored(stored.byBucket().get(bucket));
     }
   }
@@ -245,13 +242,12 @@ final class HaPair {
   private void claim(HeldRequest request, Election election, long nowMillis) {
     long rank = SeriesOwner.rank(request.sender().replica(), election);
     boolean isElected = election.replica().equals(request.sender().replica());
-    boolean isAnnounced = shared.peers.get() != HaTracker.Peers.OLDER;
-    if (isAnnounced && !isElected && nowMillis - request.receivedMillis < timeoutMillis) {
+    if (!isElected && nowMillis - request.receivedMillis < timeoutMillis) {
       return;
     }
     for (ReplicaSample sample : request.undecided) {
       assumeStored(sample.series(), sample.bucket(), election, isElected);
-      if (!sample.isExemplar() && (isAnnounced || isElected)) {
+      if (!sample.isExemplar()) {
         sample.series().claim(rank, sample.scrapeMillis(), election, timeoutMillis, nowMillis);
       }
     }

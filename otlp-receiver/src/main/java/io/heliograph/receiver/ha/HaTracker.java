@@ -50,15 +50,6 @@ public final class HaTracker {
       long heldBytesMax,
       long seriesBytesMax) {}
 
-  /** The other servers to which the replicas may send. */
-  public enum Peers {
-    NONE,
-    /** All announce the samples that they store. */
-    CURRENT,
-    /** One is of release 080d914, which does not. Only the elected replicas are stored then. */
-    OLDER
-  }
-
   /** Writes to the ingest log, and waits for the result. */
   public interface Output {
     /** Stores the released samples of a request. */
@@ -81,14 +72,14 @@ public final class HaTracker {
   private volatile long seriesExpiredMillis;
 
   /**
-   * @param peers called for samples, so it must be fast
+   * @param hasPeers whether the replicas may also send to other servers
    */
-  public HaTracker(Config config, Elections elections, Supplier<Peers> peers) {
+  public HaTracker(Config config, Elections elections, boolean hasPeers) {
     this.config = config;
     this.shared =
         new HaPair.Shared(
             elections,
-            peers,
+            hasPeers,
             config.failoverTimeout.toMillis(),
             config.heldBytesMax,
             new AtomicLong(config.heldBytesMax));
@@ -113,16 +104,13 @@ public final class HaTracker {
   public ReplicaWrite begin(
       String tenant, ServiceScope scope, HaLabels.Sender sender, long nowMillis)
       throws RetryLaterException {
-    Peers peers = shared.peers().get();
-    // Release 080d914 has an election per scope, and all servers must use the same.
-    String teams = peers == Peers.OLDER ? String.join(",", scope.teams()) : "";
-    String name = nameOf(tenant, teams, sender.clusterLabelValues());
-    return new ReplicaWrite(
-        pair(tenant, name, nowMillis), owners(tenant), peers, sender, scope, nowMillis);
+    HaPair pair = pair(tenant, nameOf(tenant, sender.clusterLabelValues()), nowMillis);
+    return new ReplicaWrite(pair, owners(tenant), !shared.hasPeers(), sender, scope, nowMillis);
   }
 
-  private static String nameOf(String tenant, String scope, List<String> labelValues) {
-    String text = String.join("\n", tenant, scope, String.join("\n", labelValues));
+  /** Stored elections have this name, so its text keeps the empty second line. */
+  private static String nameOf(String tenant, List<String> labelValues) {
+    String text = tenant + "\n\n" + String.join("\n", labelValues);
     return Hashing.sha256().hashString(text, UTF_8).toString();
   }
 
@@ -133,12 +121,12 @@ public final class HaTracker {
             || (pairs.size() < PAIRS_MAX
                 && byTenant.values().stream().mapToInt(Map::size).sum() < TOTAL_PAIRS_MAX);
     return pairs.computeIfAbsent(
-        hasRoom ? name : nameOf(tenant, "", List.of()),
+        hasRoom ? name : nameOf(tenant, List.of()),
         key -> new HaPair(tenant, key, shared, nowMillis));
   }
 
   private SeriesOwners owners(String tenant) {
-    return table.of(tenant, shared.peers().get() == Peers.NONE ? null : announcements);
+    return table.of(tenant, shared.hasPeers() ? announcements : null);
   }
 
   public OwnerTable table() {

@@ -22,7 +22,6 @@ public final class ReplicaWrite {
   private final Election election;
   private final boolean isElected;
   private final long rank;
-  private final boolean isAnnounced;
   private final boolean isOnlyServer;
   private final boolean mayBeFirst;
   private final List<ReplicaSample> kept = new ArrayList<>();
@@ -37,7 +36,7 @@ public final class ReplicaWrite {
   ReplicaWrite(
       HaPair pair,
       SeriesOwners owners,
-      HaTracker.Peers peers,
+      boolean isOnlyServer,
       HaLabels.Sender sender,
       ServiceScope scope,
       long nowMillis)
@@ -50,8 +49,7 @@ public final class ReplicaWrite {
     this.election = pair.elect(sender.replica(), nowMillis);
     this.isElected = election.replica().equals(sender.replica());
     this.rank = SeriesOwner.rank(sender.replica(), election);
-    this.isAnnounced = peers != HaTracker.Peers.OLDER;
-    this.isOnlyServer = peers == HaTracker.Peers.NONE;
+    this.isOnlyServer = isOnlyServer;
     this.mayBeFirst = isElected || !pair.mayHaveUnknownOwners(nowMillis);
     if (isElected) {
       pair.decide(sender.replica()::equals, election, owners, nowMillis);
@@ -71,11 +69,8 @@ public final class ReplicaWrite {
     }
     // Once it has passed its predecessor, older samples are those with an exporter's timestamps.
     boolean hasPassed = election.from().precedes(bucket, election.stored().byBucket().get(bucket));
-    if (isElected && hasPassed && !isAnnounced) {
-      return true;
-    }
-    if (isElected ? !hasPassed : !isAnnounced) {
-      pair.assumeStored(series, bucket, election, isElected);
+    if (isElected && !hasPassed) {
+      pair.assumeStored(series, bucket, election, true);
     }
     // With several servers, the other replica's marker may go elsewhere, and the series would not
     // end.

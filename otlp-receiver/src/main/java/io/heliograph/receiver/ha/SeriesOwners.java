@@ -99,7 +99,7 @@ final class SeriesOwners {
   }
 
   /**
-   * A stale marker is written twice. Older servers have no flag for it, and ignore the repetition.
+   * A stale marker is written twice, because the encoding has no flag for it.
    */
   private void announce(long rank, List<ReplicaSample> samples) {
     if (announcements == null) {

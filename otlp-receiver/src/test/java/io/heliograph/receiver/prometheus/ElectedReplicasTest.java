@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ElectedReplicasTest {
 
   private final ReplicaServers servers = new ReplicaServers();
-  private final HaTracker first = server();
+  private HaTracker first = server();
   private final HaTracker second = server();
 
   /** A sample's value is the index of its sender. */
@@ -42,6 +42,11 @@ class ElectedReplicasTest {
   private boolean hasExemplar;
   private IngestOutcome outcome = ACCEPTED;
   private String notice = "";
+
+  private void useSingleServer() {
+    servers.hasPeers = false;
+    first = server();
+  }
 
   /** Has memory for four held requests. */
   private HaTracker server() {
@@ -182,7 +187,7 @@ class ElectedReplicasTest {
   /** The example of {@code HaPair}. */
   @Test
   void seriesThatTheElectedReplicaLacks_areStoredFromTheStandby_withoutAGap() throws IOException {
-    servers.peers = HaTracker.Peers.NONE;
+    servers.hasPeers = false;
     HaTracker only = servers.add(1 << 20, 1 << 20);
     send(only, -15, "a:z");
     send(only, 0, "a", "a:z");
@@ -320,23 +325,8 @@ class ElectedReplicasTest {
   }
 
   @Test
-  void whileAServerAnnouncesNothing_theElectedReplicaCountsAsSendingEverySeries()
-      throws IOException {
-    servers.peers = HaTracker.Peers.OLDER;
-    for (int seconds = 0; seconds <= 90; seconds += 15) {
-      if (seconds <= 45) {
-        send(first, seconds, "a");
-      }
-      send(second, seconds + 7, "b");
-    }
-
-    assertThat(stored())
-        .containsExactly("a@0", "a@15", "a@30", "a@45", "b@67", "b@52", "b@82", "b@97");
-  }
-
-  @Test
   void afterARestart_theBacklogOfAnAgent_isNoDuplicate() throws IOException {
-    servers.peers = HaTracker.Peers.NONE;
+    useSingleServer();
     send(first, 0, "a");
     HaTracker restarted = servers.add(1 << 20, 1 << 20);
     for (int seconds = 600; seconds <= 620; seconds += 10) {
@@ -384,7 +374,7 @@ class ElectedReplicasTest {
 
   @Test
   void staleMarker_endsASeries_onlyOnceNoReplicaHasIt() throws IOException {
-    servers.peers = HaTracker.Peers.NONE;
+    useSingleServer();
     for (int seconds = 0; seconds <= 20; seconds += 5) {
       sendValue("a", seconds, seconds == 10 || seconds == 20);
       sendValue("b", seconds + 2, seconds == 20);
@@ -397,7 +387,7 @@ class ElectedReplicasTest {
 
   @Test
   void staleMarker_isStored_ifTheOtherReplicaHasStopped() throws IOException {
-    servers.peers = HaTracker.Peers.NONE;
+    useSingleServer();
     sendValue("a", 0, false);
     sendValue("b", 2, false);
     for (int seconds = 5; seconds <= 15; seconds += 5) {

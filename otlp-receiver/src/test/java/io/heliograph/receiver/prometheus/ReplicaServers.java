@@ -44,7 +44,11 @@ final class ReplicaServers implements Elections {
   final Map<String, Election> elections = new HashMap<>();
   final List<Stored> stored = new ArrayList<>();
   final List<LostSamples> reported = new ArrayList<>();
-  HaTracker.Peers peers = HaTracker.Peers.CURRENT;
+  
+  /** Applies to the servers that are added afterwards. */
+  boolean hasPeers = true;
+
+
   private final List<HaTracker> servers = new ArrayList<>();
 
   HaTracker add(long heldBytes, long seriesBytes) {
@@ -53,7 +57,7 @@ final class ReplicaServers implements Elections {
             new HaTracker.Config(
                 "replica", List.of("cluster"), Duration.ofSeconds(15), heldBytes, seriesBytes),
             this,
-            () -> peers));
+            hasPeers));
     return servers.getLast();
   }
 
@@ -144,13 +148,13 @@ final class ReplicaServers implements Elections {
     announce(server, now);
   }
 
-  /** Delivers a server's announcements, unless a server is too old for them. */
+  /** Delivers a server's announcements to its peers. */
   void announce(HaTracker server, long now) {
     for (ByteOutput next = server.nextAnnouncement();
         next != null;
         next = server.nextAnnouncement()) {
       for (HaTracker other : servers) {
-        if (!other.equals(server) && peers == HaTracker.Peers.CURRENT) {
+        if (!other.equals(server) && hasPeers) {
           other.announced(new ByteInput(next.toByteArray()), now);
         }
       }

@@ -73,9 +73,9 @@ class ReplicasRandomizedTest {
 
   private static void run(SplittableRandom random, int round) throws IOException {
     ReplicaServers servers = new ReplicaServers();
-    servers.peers = random.nextBoolean() ? HaTracker.Peers.NONE : HaTracker.Peers.CURRENT;
+    servers.hasPeers = !random.nextBoolean();
     List<HaTracker> trackers = new ArrayList<>();
-    while (trackers.size() < (servers.peers == HaTracker.Peers.NONE ? 1 : 3)) {
+    while (trackers.size() < (servers.hasPeers ? 3 : 1)) {
       trackers.add(servers.add(1 << 24, 1 << 24));
     }
     List<Replica> replicas = new ArrayList<>();

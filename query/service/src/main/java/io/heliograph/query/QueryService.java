@@ -220,8 +220,7 @@ public final class QueryService implements AutoCloseable {
                 Streams.concat(
                         shard.features.stream().map(it -> it.documents().apply(context)),
                         Stream.<DocumentCheck>of(
-                            new WeightedRuleCheck(server.status()::supportsWeights),
-                            new TeamChanges(stores.documents(), server.status())::warn))
+new TeamChanges(stores.documents())::warn))
                     .toList()),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),

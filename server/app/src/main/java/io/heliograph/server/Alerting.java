@@ -93,7 +93,6 @@ record Alerting(
    *
    * @param documents writes users' document changes, on any server
    * @param areDocumentsReady whether the document store has applied all changes from before startup
-   * @param mayRecordActivity whether all servers apply deletions to the recorded activity
    * @param lease its holder writes rule results and sends notifications
    */
   record Dependencies(
@@ -102,7 +101,6 @@ record Alerting(
       ConsumerAgents agents,
       LoggedDocuments documents,
       BooleanSupplier areDocumentsReady,
-      BooleanSupplier mayRecordActivity,
       Secrets secrets,
       Lease lease,
       InstantSource clock) {
@@ -228,7 +226,6 @@ record Alerting(
               watchStates(
                   states,
                   new ActivityRecorder(states, storage.documents()),
-                  dependencies.mayRecordActivity(),
                   new States(trackers),
                   detection.get(),
                   ruleDependencies.watermark(),
@@ -260,7 +257,6 @@ record Alerting(
   private static LeaderChecks watchStates(
       WorkStates states,
       ActivityRecorder recorder,
-      BooleanSupplier mayRecord,
       States incidents,
       ServerDetection detection,
       DataWatermark watermark,
@@ -299,9 +295,7 @@ record Alerting(
           if (omission.isPresent()) {
             throw new IncompleteCheckException(omission.get());
           }
-          if (mayRecord.getAsBoolean()) {
-            recorder.record(call, now);
-          }
+          recorder.record(call, now);
         },
         WorkStates.UPDATES_PER_MINUTE,
         (call, now) -> {

@@ -5,7 +5,7 @@ import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
-import io.heliograph.cluster.Capability;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ServerDetails;
 import io.heliograph.documentstore.DocumentStore;
@@ -25,8 +25,10 @@ import io.heliograph.server.config.Settings;
 import io.heliograph.server.config.Version;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.mode.Mode;
+import io.heliograph.server.mode.VersionCheck;
 import io.heliograph.server.shard.LocalMetricStore;
 import io.heliograph.server.shard.Sharding;
+import io.heliograph.server.shard.VersionRise;
 import io.heliograph.server.spanmetrics.SpanMetricsBackfill;
 import io.heliograph.server.storage.CapacityAnnouncer;
 import io.heliograph.server.storage.Closeables;
@@ -74,6 +76,7 @@ import java.util.function.UnaryOperator;
  * @param publishedLog the log's statistics, likewise
  * @param isShared whether other servers may share the log
  * @param sharding empty for a single server and for a shard server
+ * @param versionRise present on the front servers of a cluster
  */
 record Backend(
     ServerClock clock,
@@ -88,6 +91,7 @@ record Backend(
     LoggedDocuments documents,
     Optional<ArchiveReport> archive,
     Optional<Sharding> sharding,
+    Optional<VersionRise> versionRise,
     FileWatch files,
     ServerProblems problems,
     ServerLimits limits,
@@ -112,6 +116,7 @@ record Backend(
     HostWatch host = open.add(new HostWatch(settings, directory.root(), clock));
     DataSnapshots.recover(directory.root());
     RoleFile.claim(directory.root(), settings);
+    int clusterVersion = VersionCheck.run(settings);
     Optional<ArchiveSource> source =
         role == Role.RECEIVER
             ? Optional.empty()
@@ -136,12 +141,9 @@ record Backend(
             SelfTelemetry.start(
                 log, clock, Version.TEXT, settings.enabled(ConfigKey.SELF_TELEMETRY)));
     Mode.Running running =
-        mode.follow(consumers.apply(Storage.consumersOf(role, storage.consumers())), open);
+        mode.follow(consumers.apply(Storage.consumersOf(role, storage.consumers())), clusterVersion, open);
     host.follow(running::peerClocks);
-    Supplier<Boolean> mayAdmit =
-        Suppliers.memoizeWithExpiration(
-            () -> allSupport(running, Capability.ADMITTED_POINTS), Duration.ofSeconds(1));
-    storage.metrics().admitWhen(mayAdmit::get);
+    storage.metrics().admitWhen(running.upgradeGate()::isOpen);
     FileWatch files = open.add(FileWatch.start(directory, storage, running.agents(), clock));
     ServerClock receivedClock =
         clock.withWallTime(() -> Instant.EPOCH.plusNanos(host.clock().read().latest()));
@@ -157,9 +159,7 @@ record Backend(
       open.add(VolumeWatch.start(storage, running.agents(), volume, !mode.isShared(), clock));
       LaneAnnouncer.Inputs inputs =
           new LaneAnnouncer.Inputs(
-              () -> storage.laneRules().values(),
-              () -> !running.agents().behind().isEmpty(),
-              () -> peers(running));
+              () -> storage.laneRules().values(), () -> !running.agents().behind().isEmpty());
       open.add(LaneAnnouncer.start(lanes, log, inputs, clock));
       startStoreTasks(settings, mode, clock, open);
     }
@@ -176,8 +176,7 @@ record Backend(
             log,
             storage.documents(),
             clock,
-            settings.duration(ConfigKey.STRONG_READ_TIMEOUT),
-            () -> allSupport(running, Capability.DOCUMENT_QUOTAS));
+            settings.duration(ConfigKey.STRONG_READ_TIMEOUT));
     Backend backend =
         new Backend(
             clock,
@@ -192,6 +191,7 @@ record Backend(
             documents,
             archive,
             sharding,
+            sharding.filter(_ -> role == Role.FRONT).map(VersionRise::start).map(open::add),
             files,
             new ServerProblems(Role.shardOf(settings), running),
             open.add(new ServerLimits()),
@@ -214,29 +214,11 @@ record Backend(
         () -> storage.guard().drops().problem(storage.guard().trustedUnixNanos()));
     archive.ifPresent(report -> {
       report.register(backend.meter());
-      backend.problems.add(OutageNotice.Kind.BACKUP_STALE, report::staleness);
+      backend.problems.add(OutageNotice.Kind.BACKUP_STALE, () -> report.staleness(running.upgradeGate()));
       backend.problems.add(OutageNotice.Kind.BACKUP_FOREIGN_WRITER, report::foreignWriter);
     });
     sharding.ifPresent(present -> present.register(backend.meter()));
     return backend;
-  }
-
-  private static boolean allSupport(Mode.Running running, Capability capability) {
-    return running.sharedLog().stream().allMatch(log -> log.membership().knowsOthers())
-        && running.serversWithout(capability).isEmpty();
-  }
-
-  private static LaneAnnouncer.Peers peers(Mode.Running running) {
-    Membership membership = running.sharedLog().map(Mode.SharedLog::membership).orElse(null);
-    if (membership == null) {
-      return LaneAnnouncer.Peers.CURRENT;
-    }
-    if (!membership.knowsOthers()) {
-      return LaneAnnouncer.Peers.UNKNOWN;
-    }
-    return membership.othersWithout(Capability.BUSY_TENANT_LANES).isEmpty()
-        ? LaneAnnouncer.Peers.CURRENT
-        : LaneAnnouncer.Peers.OLDER;
   }
 
   /** Starts the periodic work of the stores of telemetry. */
@@ -264,14 +246,9 @@ record Backend(
   IngestLog receiverLog(Settings settings) {
     IngestLog routed =
         sharding.map(Sharding::router).orElseGet(() -> LocalMetricStore.admittingLog(storage));
-    if (!settings.enabled(ConfigKey.OTLP_DEDUPLICATE)) {
-      return routed;
-    }
-    Supplier<Boolean> doReplicasAgree =
-        Suppliers.memoizeWithExpiration(
-            () -> running.serversWithout(Capability.REQUEST_DIGESTS).isEmpty(),
-            Duration.ofSeconds(1));
-    return new DigestingLog(routed, doReplicasAgree::get);
+    return settings.enabled(ConfigKey.OTLP_DEDUPLICATE)
+        ? new DigestingLog(routed, () -> true)
+        : routed;
   }
 
   /** The tenants that are known to have data of a signal, here or on another shard. */
@@ -298,6 +275,10 @@ record Backend(
   /** Uploads the log now, if there is an object store. Returns the reason if that failed. */
   Optional<String> backUp() {
     return archive.flatMap(ArchiveReport::backUp);
+  }
+
+  UpgradeGate upgradeGate() {
+    return running.upgradeGate();
   }
 
   ConsumerAgents agents() {

@@ -11,7 +11,6 @@ import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.DocumentLoss;
@@ -294,9 +293,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             backend.telemetry().api(), storage, backend.publishedLog(), backend.agents());
     StoredElections elections =
         new StoredElections(storage.documents(), backend.documents(), backend::areDocumentsReady);
-    Optional<Membership> cluster = backend.running().sharedLog().map(Mode.SharedLog::membership);
     Optional<HaTracking> tracking =
-        HaTracking.start(settings, elections, cluster, ServerClock.of(backend.clock()))
+        HaTracking.start(settings, elections, backend.isShared(), ServerClock.of(backend.clock()))
             .map(started -> open.add(started).register(backend.meter()));
     tracking.ifPresent(started -> {
       backend.problems().add(OutageNotice.Kind.HA_TABLE_FULL, started::problem);
@@ -304,7 +302,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     });
     tracking.ifPresent(started -> backend.limits().add(started::limitUses));
     Optional<HaTracker> haTracker = tracking.map(HaTracking::tracker);
-    if (haTracker.isPresent() && cluster.isPresent()) {
+    if (haTracker.isPresent() && backend.isShared()) {
       open.add(SampleAnnouncer.start(haTracker.get(), backend.ingestLog(), backend.clock()));
     }
     OtlpReceiver receiver =
@@ -354,7 +352,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             alerting.documents(),
             secrets,
             new LoggedChanges(
-                backend.ingestLog(), storage, backend.clock(), backend.running()::serversWithout),
+                backend.ingestLog(), storage, backend.clock(), backend.upgradeGate()),
             alerting.tester(),
             alerting.detectionQueries(),
             ingest.ledger(),
@@ -451,7 +449,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             backend.ingestLog(),
             backend.storage(),
             backend.clock(),
-            backend.running()::serversWithout);
+            backend.upgradeGate());
     Shards shards = shards(settings, backend, status, open);
     ServerRetention retention = retention(settings, backend, access);
     open.add(RulePeriodsFeed.start(backend.ingestLog(), retention));
@@ -539,7 +537,6 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         backend.agents(),
         backend.documents(),
         backend::areDocumentsReady,
-        () -> backend.running().serversWithout(Capability.SERVICE_ACTIVITY).isEmpty(),
         secrets,
         backend.running().lease(),
         backend.clock());

@@ -15,7 +15,7 @@ import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Capability;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.documentstore.DocumentStatistics;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
@@ -36,6 +36,7 @@ import io.heliograph.server.config.Version;
 import io.heliograph.server.http.Readiness;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.shard.Sharding;
+import io.heliograph.server.shard.VersionRise;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.FileWatch;
 import io.heliograph.server.storage.StoreConfigs;
@@ -63,6 +64,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final ConsumerAgents agents;
   private final Optional<OtlpReceiver> receiver;
   private final Optional<Sharding> sharding;
+  private final Optional<VersionRise> versionRise;
   private final Role role;
   private final InstantSource clock;
   private final DiskSpace disk;
@@ -89,6 +91,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.agents = mode.agents();
     this.receiver = receiver;
     this.sharding = backend.sharding();
+    this.versionRise = backend.versionRise();
     this.clock = backend.clock();
     this.role = backend.role();
     this.disk = backend.publishedDisk();
@@ -243,6 +246,7 @@ final class StatusReport implements ServerStatus, Readiness {
     LogStatistics log = publishedLog.get();
     GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
     mode.cluster().ifPresent(status::setCluster);
+    versionRise.ifPresent(rise -> status.getClusterBuilder().addAllOlderServers(rise.olderServers()));
     archive.ifPresent(report -> status.setArchive(report.of(tenant)));
     return status
         .setVersion(Version.TEXT)
@@ -281,13 +285,8 @@ final class StatusReport implements ServerStatus, Readiness {
   }
 
   @Override
-  public boolean hasOlderServer() {
-    return !mode.serversWithout(Capability.TEAM_DETAILS).isEmpty();
-  }
-
-  @Override
-  public boolean supportsWeights() {
-    return mode.serversWithout(Capability.WEIGHTED_RULES).isEmpty();
+  public UpgradeGate upgradeGate() {
+    return mode.upgradeGate();
   }
 
   @Override

@@ -35,6 +35,13 @@ public interface ArchivedServer {
    */
   boolean isCurrent();
 
+  /**
+   * Whether all servers can read this server's units and snapshots. Replicas share the first copy
+   * that is uploaded, so a server of the previous release could otherwise neither evict nor start.
+   * Until then, the log is still shipped, and the last snapshot is kept.
+   */
+  boolean mayUpload();
+
   /** The size of the units to evict before their local retention ends, to fit the volume. */
   default long excessBytes() {
     return 0;

@@ -65,7 +65,7 @@ final class Archiver {
     if (!isMaintenanceDue
         || errors.attempt("listing", Remedy.CHECK_OBJECT_STORE, this::maintenance)) {
       report();
-      if (context.server().isCurrent()) {
+      if (context.server().isCurrent() && context.server().mayUpload()) {
         errors.attempt("uploading", Remedy.CHECK_OBJECT_STORE, this::upload);
       }
       errors.attempt("evicting", Remedy.CHECK_OBJECT_STORE, this::evict);

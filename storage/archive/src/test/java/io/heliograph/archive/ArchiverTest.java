@@ -34,6 +34,32 @@ import org.junit.jupiter.api.Test;
 final class ArchiverTest extends TwoServers {
 
   @Test
+  void upgradedServer_uploadsNothingUntilTheVersionRises_andTheBackupStaysWhole() throws Exception {
+    passHours(1, holder);
+    List<String> before = bucket.keys("/units/");
+    List<String> snapshots = snapshots();
+    String log = putLog(1, 0, 10);
+    holder.mayUpload = false;
+    holder.units.write(2, ROWS);
+    holder.excessBytes = Long.MAX_VALUE;
+
+    passHours(6, holder);
+
+    assertThat(bucket.keys("/units/")).isEqualTo(before);
+    assertThat(snapshots()).isEqualTo(snapshots);
+    assertThat(bucket.keys("/log/")).containsExactly(log);
+    assertThat(restored()).contains(Map.of(1, ROWS));
+    assertThat(holder.units.sealed())
+        .as("only the uploaded unit is evicted")
+        .map(unit -> unit.remote().isPresent())
+        .containsExactly(true, false);
+
+    holder.mayUpload = true;
+    passHours(1, holder);
+    assertThat(restored()).contains(Map.of(1, ROWS, 2, ROWS));
+  }
+
+  @Test
   void unit_isLeftToTheLeaderForAWhile_andReportedAsPending() throws Exception {
     other.round();
     assertThat(bucket.keys("/units/")).isEmpty();

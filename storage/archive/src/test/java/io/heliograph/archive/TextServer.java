@@ -41,6 +41,7 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   final List<LogEntry.Gap> gaps = new ArrayList<>();
   boolean holdsLease;
   boolean isCurrent = true;
+  boolean mayUpload = true;
   boolean isShared = true;
   long endOffset = 1_000;
   long logWholeFromOffset;
@@ -153,6 +154,11 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   @Override
   public Instant trustedTime(InstantSource wall) {
     return wall.instant().minus(clockError);
+  }
+
+  @Override
+  public boolean mayUpload() {
+    return mayUpload;
   }
 
   @Override

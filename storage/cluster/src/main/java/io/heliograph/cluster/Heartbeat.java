@@ -4,13 +4,15 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The payload of a {@link FrameKind#HEARTBEAT} frame. Later versions may append fields.
+ * The payload of a {@link FrameKind#HEARTBEAT} frame. The frame's format version is the {@link
+ * ClusterVersion} that its sender has seen.
  *
  * @param argument the offset or epoch that the lease request refers to
  * @param isLast whether the server is shutting down
@@ -24,7 +26,6 @@ record Heartbeat(
     ServerDetails details) {
 
   private static final String TENANT = "_cluster";
-  private static final int FORMAT = 1;
 
   /** A server's lease request. Declared in the order of the encoded values. */
   enum LeaseRequest {
@@ -45,20 +46,21 @@ record Heartbeat(
     return new Heartbeat(leaseRequest, argument, isLast, report, appended);
   }
 
-  IngestFrame toFrame(Instant now) {
+  IngestFrame toFrame(int clusterVersion, Instant now) {
     ByteOutput out = new ByteOutput(256);
     encode(out);
     details.encode(out);
-    long unixNanos = UnixNanos.of(now);
-    return new IngestFrame(
-        FrameKind.HEARTBEAT, TENANT, unixNanos, FORMAT, out.array(), 0, out.length(), null);
+    return frame(clusterVersion, out, now);
   }
 
-  /** Decodes a frame; empty if this version cannot read it, in which case all servers skip it. */
+  static IngestFrame frame(int clusterVersion, ByteOutput out, Instant now) {
+    long unixNanos = UnixNanos.of(now);
+    return new IngestFrame(
+        FrameKind.HEARTBEAT, TENANT, unixNanos, clusterVersion, out.array(), 0, out.length(), null);
+  }
+
+  /** Decodes a frame; empty if it is malformed, or only raises the cluster version. */
   static Optional<Heartbeat> of(IngestFrame frame) {
-    if (frame.formatVersion() != FORMAT) {
-      return Optional.empty();
-    }
     try {
       ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
       return Optional.of(decode(in).with(ServerDetails.decode(in)));

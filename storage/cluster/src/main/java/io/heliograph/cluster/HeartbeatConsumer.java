@@ -32,6 +32,7 @@ final class HeartbeatConsumer implements LogConsumer {
   record Checkpoint(long offset, HeartbeatHistory history) {}
 
   private final Path file;
+  private final StoredVersion version;
   private final LongSupplier nanoTime;
 
   /** Heartbeats below this offset predate this startup, even if they were read recently. */
@@ -45,10 +46,11 @@ final class HeartbeatConsumer implements LogConsumer {
   private volatile long leaseChangedNanos;
   private long checkpointNanos;
 
-  HeartbeatConsumer(Path file, IngestLog log, LongSupplier nanoTime) {
+  HeartbeatConsumer(Path file, StoredVersion version, IngestLog log, LongSupplier nanoTime) {
     Checkpoint last =
         read(file).orElseGet(() -> new Checkpoint(log.startOffset(0), HeartbeatHistory.EMPTY));
     this.file = file;
+    this.version = version;
     this.nanoTime = nanoTime;
     this.liveOffset = log.endOffset(0);
     this.history = last.history();
@@ -83,6 +85,7 @@ final class HeartbeatConsumer implements LogConsumer {
 
   @Override
   public void apply(IngestFrame frame, LogPosition position) {
+    version.saw(frame.formatVersion());
     Heartbeat.of(frame)
         .ifPresent(beat -> applyHeartbeat(beat, position.offset(), frame.receivedUnixNanos()));
   }
@@ -108,6 +111,7 @@ final class HeartbeatConsumer implements LogConsumer {
 
   @Override
   public void checkpoint(int partition, long appliedOffset) {
+    version.save();
     if (appliedOffset > checkpointedOffset) {
       ByteOutput out = new ByteOutput(1024);
       out.varint(appliedOffset);
@@ -116,6 +120,10 @@ final class HeartbeatConsumer implements LogConsumer {
       checkpointedOffset = appliedOffset;
     }
     checkpointNanos = nanoTime.getAsLong();
+  }
+
+  int version() {
+    return version.get();
   }
 
   HeartbeatHistory history() {
@@ -129,7 +137,7 @@ final class HeartbeatConsumer implements LogConsumer {
 
   /**
    * The members, sorted by name. Synchronized, because a server's first heartbeat since startup
-   * must not mark its entry from the roster file as running: that entry has no capabilities.
+   * must not mark its entry from the roster file as running: that entry has no details.
    */
   synchronized List<Member> members() {
     return history.servers().values().stream()

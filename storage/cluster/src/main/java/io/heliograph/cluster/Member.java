@@ -1,5 +1,9 @@
 package io.heliograph.cluster;
 
+import io.heliograph.base.upgrade.ClusterVersion;
+import java.time.Duration;
+import java.time.Instant;
+
 /**
  * A server, as described by its last heartbeat.
  *
@@ -8,6 +12,8 @@ package io.heliograph.cluster;
  *     does
  */
 public record Member(ServerReport report, long heardUnixNanos, State state, ServerDetails details) {
+
+  static final Duration UPGRADE_WAIT = Duration.ofMinutes(15);
 
   /** The state of a server. */
   public enum State {
@@ -38,6 +44,16 @@ public record Member(ServerReport report, long heardUnixNanos, State state, Serv
   /** Whether the server is running, and its alerting stores are known to be current. */
   boolean canLead() {
     return isReady() || (isRunning() && details.canLead());
+  }
+
+  /**
+   * Whether the cluster version must wait for this server. One that is down counts for 15 minutes:
+   * a restart does not lock it out, and a removed server does not block the upgrade for long.
+   */
+  boolean holdsBackVersion(Instant now) {
+    Duration silence = Duration.between(Instant.EPOCH.plusNanos(heardUnixNanos), now).abs();
+    return details.version() < ClusterVersion.CURRENT
+        && (isRunning() || silence.compareTo(UPGRADE_WAIT) < 0);
   }
 
   /** Whether the server stores only documents. */

@@ -42,8 +42,8 @@ public final class MemberList implements AutoCloseable {
    * @param nanoTime monotonic clock
    * @throws StorageException if the file can't be read
    */
-  public static MemberList follow(IngestLog log, Path file, LongSupplier nanoTime) {
-    HeartbeatConsumer consumer = new HeartbeatConsumer(file, log, nanoTime);
+  public static MemberList follow(IngestLog log, Path file, StoredVersion version, LongSupplier nanoTime) {
+    HeartbeatConsumer consumer = new HeartbeatConsumer(file, version, log, nanoTime);
     return new MemberList(
         log,
         consumer,
@@ -92,6 +92,11 @@ public final class MemberList implements AutoCloseable {
     Map<String, Long> clocks = consumer.clocks();
     clocks.remove(name);
     return List.copyOf(clocks.values());
+  }
+
+  /** The cluster version. */
+  public int version() {
+    return consumer.version();
   }
 
   public LeaseState lease() {

@@ -1,12 +1,16 @@
 package io.heliograph.cluster;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -164,21 +168,32 @@ public final class Membership implements Lease, AutoCloseable {
     return memberList.members().stream().filter(other -> !other.name().equals(name())).toList();
   }
 
+  /** Whether the cluster has reached this server's version. */
+  public boolean isUpgraded() {
+    return memberList.version() == ClusterVersion.CURRENT;
+  }
+
   /**
-   * The names of the other running servers that lack a capability, as far as this one {@linkplain
-   * #knowsOthers knows}.
+   * The servers of this log that hold back the cluster version; empty once it has risen. This
+   * server lists itself until it knows the others.
    */
-  public List<String> othersWithout(Capability capability) {
-    return others().stream()
-        .filter(Member::isRunning)
-        .filter(member -> !(member.isReceiver() && capability.exemptsReceivers()))
-        .filter(member -> !member.details().capabilities().contains(capability))
-        .map(Member::name)
-        .toList();
+  public List<String> olderServers() {
+    if (isUpgraded()) {
+      return List.of();
+    } else if (!knowsOthers()) {
+      return List.of(name());
+    }
+    Instant now = options.clock().instant();
+    return others().stream().filter(one -> one.holdsBackVersion(now)).map(Member::name).toList();
+  }
+
+  /** A frame that raises the cluster version of the log to which it is appended. */
+  public IngestFrame versionFrame() {
+    return Heartbeat.frame(ClusterVersion.CURRENT, new ByteOutput(0), options.clock().instant());
   }
 
   /** Whether this server has read one of its own heartbeats, and so all earlier ones of others. */
-  public boolean knowsOthers() {
+  private boolean knowsOthers() {
     return memberList.members().stream()
         .anyMatch(member -> member.report().identity().equals(identity));
   }
@@ -279,14 +294,15 @@ public final class Membership implements Lease, AutoCloseable {
     ServerDetails appended = details.get();
     ServerReport report = report();
     Fitness fitness = health.fitness(report);
-    if (appended.isReceiver()) {
-      return new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, isLast, report).with(appended);
-    }
-    return candidate.next(report, fitness, isLast).with(appended.withCanLead(fitness.canLead()));
+    Heartbeat beat =
+        appended.isReceiver()
+            ? new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, isLast, report)
+            : candidate.next(report, fitness, isLast);
+    return beat.with(appended.with(!appended.isReceiver() && fitness.canLead(), olderServers()));
   }
 
   private CompletableFuture<AppendResult> append(Heartbeat beat) {
-    return memberList.log().append(beat.toFrame(options.clock().instant()));
+    return memberList.log().append(beat.toFrame(memberList.version(), options.clock().instant()));
   }
 
   /** Earlier leaders' frames precede the claim, and the epoch is the offset after the claim. */

@@ -1,5 +1,6 @@
 package io.heliograph.cluster;
 
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -12,10 +13,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Discovers the running servers on a log, for a new server that has no data and no member list. */
+/** Discovers the running servers on a log, for a server that has no member list of that log. */
 public final class Peers {
 
   /** Every running server sends a heartbeat within this time. */
@@ -43,29 +45,46 @@ public final class Peers {
 
   /** The last report of each running server in a round of heartbeat frames, ready servers first. */
   public static List<ServerReport> of(List<IngestFrame> heartbeats) {
-    return running(heartbeats.stream().flatMap(frame -> Heartbeat.of(frame).stream()));
+    return running(decode(heartbeats));
   }
 
-  /** Whether each running server in a round of heartbeat frames has a capability, by its name. */
-  public static Map<String, Boolean> support(List<IngestFrame> heartbeats, Capability capability) {
-    Map<String, Boolean> servers = new HashMap<>();
-    for (IngestFrame frame : heartbeats) {
-      Heartbeat.of(frame)
-          .ifPresent(beat ->
-              servers.compute(
-                  beat.report().identity().name(),
-                  (_, _) ->
-                      beat.isLast() ? null : beat.details().capabilities().contains(capability)));
-    }
-    return servers;
+  /** The names of the running servers in a round of heartbeat frames that lack a version. */
+  public static List<String> below(int version, List<IngestFrame> heartbeats) {
+    return last(decode(heartbeats))
+        .filter(beat -> beat.details().version() < version)
+        .map(beat -> beat.report().identity().name())
+        .toList();
+  }
+
+  /**
+   * The servers that hold back the cluster version, by a round of heartbeat frames. It includes
+   * those that are down, which the running ones name. Empty if no server is running.
+   */
+  public static Optional<List<String>> olderServers(List<IngestFrame> heartbeats) {
+    List<Heartbeat> running = last(decode(heartbeats)).toList();
+    Stream<String> named = running.stream().flatMap(beat -> beat.details().olderServers().stream());
+    List<String> older =
+        Stream.concat(below(ClusterVersion.CURRENT, heartbeats).stream(), named)
+            .distinct()
+            .toList();
+    return running.isEmpty() ? Optional.empty() : Optional.of(older);
+  }
+
+  private static Stream<Heartbeat> decode(List<IngestFrame> heartbeats) {
+    return heartbeats.stream().flatMap(frame -> Heartbeat.of(frame).stream());
+  }
+
+  /** The last heartbeat of each server that has not announced its shutdown. */
+  private static Stream<Heartbeat> last(Stream<Heartbeat> beats) {
+    Map<String, Heartbeat> last = new LinkedHashMap<>();
+    beats.forEach(beat -> last.put(beat.report().identity().address(), beat));
+    return last.values().stream().filter(beat -> !beat.isLast());
   }
 
   /** Omits receivers, which have no telemetry. */
   private static List<ServerReport> running(Stream<Heartbeat> beats) {
-    Map<String, Heartbeat> last = new LinkedHashMap<>();
-    beats.forEach(beat -> last.put(beat.report().identity().address(), beat));
-    return last.values().stream()
-        .filter(beat -> !beat.isLast() && !beat.details().isReceiver())
+    return last(beats)
+        .filter(beat -> !beat.details().isReceiver())
         .map(Heartbeat::report)
         .sorted(Comparator.comparing(report -> !report.isReady()))
         .toList();

@@ -2,6 +2,7 @@ package io.heliograph.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.testkit.Seeds;
 import java.time.Duration;
@@ -25,14 +26,15 @@ class HeartbeatTest {
   private static final Map<String, String> PROBLEMS = Map.of("a", "m");
 
   /** The fields before the details. */
-  private static final String OF_2AA342C =
+  private static final String REPORT =
       "020900" + "016101680131" + "0200000000000000" + "030001" + "017404050607";
 
-  // The details of a receiver with the values above, as each release sends them.
-  private static final String OF_77075F8 = "01" + "01016c" + "010174ac02";
-  private static final String OF_F3FA060 =
-      OF_77075F8 + "01" + "0500000000000000" + "0600000000000000" + "010165";
-  private static final String OF_080D914 = OF_F3FA060 + "01" + "0161" + "016d";
+  /** The details of a receiver with the values above, as cluster version 1 sends them. */
+  private static final String OF_VERSION_1 =
+      ("01" + "01016c" + "010174ac02")
+          + ("01" + "0500000000000000" + "0600000000000000" + "010165")
+          + ("01" + "0161" + "016d")
+          + ("01" + "11" + "0102030405060708090a0b0c0d0e0f1011");
 
   private static Heartbeat beat(String name, Heartbeat.LeaseRequest leaseRequest, long argument) {
     ServerReport.Identity identity = new ServerReport.Identity(name, "h", "1", 2);
@@ -45,7 +47,7 @@ class HeartbeatTest {
   }
 
   private static byte[] payload(Heartbeat beat) {
-    IngestFrame frame = beat.toFrame(Instant.EPOCH);
+    IngestFrame frame = beat.toFrame(ClusterVersion.CURRENT, Instant.EPOCH);
     return Arrays.copyOf(frame.payload(), frame.payloadLength());
   }
 
@@ -56,79 +58,36 @@ class HeartbeatTest {
     return read.details();
   }
 
-  /** Each release reads the fields that it sends itself, and ignores the rest. */
+  /** The previous release reads the fields that it sends itself, and ignores the rest. */
   @Test
   void payload_matchesTheDocumentedBytes() {
     Heartbeat beat =
         beat("a", Heartbeat.LeaseRequest.RENEW, 9)
-            .with(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS).withCanLead(true));
+            .with(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS).with(true, List.of("b")));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(
-            OF_2AA342C + OF_080D914 + "01" + "13" + "0102030405060708090a0b0c0d0e0f10111213");
-    assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
+        .isEqualTo(REPORT + OF_VERSION_1 + "02" + "010162");
+    assertThat(Heartbeat.of(beat.toFrame(ClusterVersion.CURRENT, Instant.EPOCH))).contains(beat);
   }
 
   @Test
-  void absentDetails_areZeroBytes() {
-    Heartbeat beat = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
+  void previousRelease_hasVersionOne() {
+    assertThat(decode(OF_VERSION_1))
+        .isEqualTo(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS, true, 1, List.of()));
+  }
 
-    assertThat(HexFormat.of().formatHex(payload(beat))).isEqualTo(OF_2AA342C + "000000000000");
-    assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
+  /** Their details end earlier, or have fewer capabilities. */
+  @Test
+  void earlierReleases_haveNoVersion_butTheirLeaseRequestsCount() {
+    for (int length = 0; length < OF_VERSION_1.length(); length += 2) {
+      assertThat(decode(OF_VERSION_1.substring(0, length)).version()).isZero();
+    }
+    assertThat(decode("0000000001" + "0e" + "0102030405060708090a0b0c0d0e").version()).isZero();
   }
 
   @Test
-  void releases_haveTheCapabilitiesOfTheirLastField() {
-    Set<Capability> known = new HashSet<>();
-    assertThat(decode(""))
-        .isEqualTo(new ServerDetails(false, Map.of(), Optional.empty(), Map.of(), false, known));
-
-    known.add(Capability.SHARDS);
-    assertThat(decode(OF_77075F8))
-        .isEqualTo(new ServerDetails(true, DEMAND, Optional.empty(), Map.of(), false, known));
-
-    known.addAll(Set.of(Capability.REQUEST_DIGESTS, Capability.RETENTION_RULES));
-    assertThat(decode(OF_F3FA060))
-        .isEqualTo(new ServerDetails(true, DEMAND, ARCHIVE, Map.of(), false, known));
-
-    known.addAll(Set.of(Capability.LOGQL_RETENTION_RULES, Capability.DISCARDED_SHARDS));
-    assertThat(decode(OF_080D914))
-        .isEqualTo(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS, false, known));
-  }
-
-  @Test
-  void capabilities_keepTheirCodes() {
-    assertThat(IntStream.rangeClosed(1, 19))
-        .flatMap(code -> decode("0000000000" + "01%02x".formatted(code)).capabilities())
-        .containsExactly(
-            Capability.SHARDS,
-            Capability.REQUEST_DIGESTS,
-            Capability.RETENTION_RULES,
-            Capability.LOGQL_RETENTION_RULES,
-            Capability.DISCARDED_SHARDS,
-            Capability.BUSY_TENANT_LANES,
-            Capability.SCOPED_SERIES_RULES,
-            Capability.SAMPLE_ANNOUNCEMENTS,
-            Capability.TEAM_DETAILS,
-            Capability.PAGED_METRIC_BLOCKS,
-            Capability.ESCAPED_WORDS,
-            Capability.SERVICE_ACTIVITY,
-            Capability.DOCUMENT_QUOTAS,
-            Capability.WEIGHTED_RULES,
-            Capability.EXACT_DELETIONS,
-            Capability.EXTENDED_TEXT_RULES,
-            Capability.PROFILES,
-            Capability.ADMITTED_POINTS,
-            Capability.ERASED_QUOTES);
-  }
-
-  /** The list is 300, 6 and 99, and a further field follows it. */
-  @Test
-  void newerServer_hasTheKnownCapabilitiesThatItStates_andNoOthers() {
-    assertThat(decode(OF_080D914 + "01" + "03" + "ac020663" + "ffff"))
-        .isEqualTo(
-            new ServerDetails(
-                true, DEMAND, ARCHIVE, PROBLEMS, true, Set.of(Capability.BUSY_TENANT_LANES)));
+  void nextRelease_mayOmitTheCapabilities_andAppendFields() {
+    assertThat(decode("0000000001" + "00" + "03" + "00" + "ffff").version()).isEqualTo(3);
   }
 
   @Test
@@ -141,7 +100,7 @@ class HeartbeatTest {
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes = Arrays.copyOf(payload(beat), 1 + random.nextInt(payload(beat).length));
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-      IngestFrame frame = beat.toFrame(Instant.EPOCH).withPayload(bytes, 0, bytes.length);
+      IngestFrame frame = beat.toFrame(ClusterVersion.CURRENT, Instant.EPOCH).withPayload(bytes, 0, bytes.length);
       outcomes.add(Heartbeat.of(frame).isPresent());
       var _ = FencedFrame.of(frame);
     }

@@ -2,6 +2,7 @@ package io.heliograph.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -294,35 +295,18 @@ class LeaseTest {
   @Test
   void freeLease_goesToAReadyServer_beforeOneWhoseTracesLag() throws Exception {
     first.replaying = Map.of("traces", "replaying");
-    appendAsReleased();
+    appendWithoutClaim();
 
     rounds(1, first, second);
 
     assertThat(second.membership.isHeld()).isTrue();
   }
 
-  /** That release would take the lease, and then wait for its trace store. */
-  @Test
-  void laggingServer_ofRelease080d914_isNotHandedTheLease() throws Exception {
-    rounds(2, first, second);
-    second.replaying = Map.of("traces", "replaying");
-    appendAsReleased();
-    first.errors = Map.of("metrics", "failed");
-
-    rounds(2, first);
-
-    assertThat(first.membership.isHeld()).isTrue();
-  }
-
-  /** Appends the second server's heartbeat as release 080d914 does. */
-  private void appendAsReleased() throws Exception {
-    appendWithDetails("00000000");
-  }
-
-  private void appendWithDetails(String hex) throws Exception {
+  /** Appends a heartbeat of the second server that does not claim the lease. */
+  private void appendWithoutClaim() throws Exception {
     Heartbeat beat =
         new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, false, second.membership.report());
-    log.append(TestServer.frame(beat, hex, clock.instant())).join();
+    log.append(beat.toFrame(ClusterVersion.PREVIOUS, clock.instant())).join();
     listen();
   }
 
@@ -387,57 +371,6 @@ class LeaseTest {
 
     assertThat(second.membership.lagFailure()).isPresent();
     assertThat(second.membership.isHeld()).isTrue();
-  }
-
-  /** Release 77075f8 ends the heartbeat after the demand, and 2aa342c before the details. */
-  @Test
-  void retries_areNotRemoved_whileAnOlderVersionRuns() throws Exception {
-    for (String details : List.of("0000", "")) {
-      rounds(10, first, second);
-      assertThat(first.membership.othersWithout(Capability.REQUEST_DIGESTS)).isEmpty();
-
-      appendWithDetails(details);
-      assertThat(first.membership.othersWithout(Capability.REQUEST_DIGESTS))
-          .containsExactly("second");
-
-      rounds(10, first);
-      assertThat(first.membership.othersWithout(Capability.REQUEST_DIGESTS))
-          .as("once it is silent")
-          .isEmpty();
-    }
-  }
-
-  @Test
-  void lanes_doNotFollowTheLoad_whileRelease080d914Runs() throws Exception {
-    assertThat(first.membership.knowsOthers()).isFalse();
-    rounds(2, first, second);
-    assertThat(first.membership.knowsOthers()).isTrue();
-    assertThat(missingCapabilities()).isEmpty();
-
-    appendAsReleased();
-    assertThat(missingCapabilities())
-        .contains(Capability.BUSY_TENANT_LANES, Capability.SAMPLE_ANNOUNCEMENTS)
-        .doesNotContain(Capability.LOGQL_RETENTION_RULES);
-
-    rounds(1, first, second);
-    assertThat(missingCapabilities()).as("once it is upgraded").isEmpty();
-  }
-
-  @Test
-  void receiver_ofRelease080d914_blocksNoFeatureOfTheStores() throws Exception {
-    rounds(2, first, second);
-
-    appendWithDetails("01000000");
-
-    assertThat(missingCapabilities())
-        .contains(Capability.SAMPLE_ANNOUNCEMENTS, Capability.TEAM_DETAILS)
-        .doesNotContain(Capability.BUSY_TENANT_LANES, Capability.SCOPED_SERIES_RULES);
-  }
-
-  private List<Capability> missingCapabilities() {
-    return Stream.of(Capability.values())
-        .filter(capability -> !first.membership.othersWithout(capability).isEmpty())
-        .toList();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.time.ServerClock;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.cluster.Heartbeat.LeaseRequest;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
@@ -66,7 +67,7 @@ class MembershipTest {
   }
 
   private void hear(Heartbeat beat) throws InterruptedException {
-    log.append(beat.toFrame(clock.instant())).join();
+    log.append(beat.toFrame(ClusterVersion.PREVIOUS, clock.instant())).join();
     server.listen();
   }
 
@@ -129,7 +130,6 @@ class MembershipTest {
     hear("b");
 
     assertThat(members()).containsExactly("a SILENT", "b READY", "new READY");
-    assertThat(server.membership.knowsOthers()).as("before its own heartbeat").isFalse();
   }
 
   @Test

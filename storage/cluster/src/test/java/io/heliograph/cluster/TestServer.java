@@ -3,6 +3,7 @@ package io.heliograph.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.upgrade.ClusterVersion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -42,11 +43,16 @@ final class TestServer implements LocalStores, AutoCloseable {
 
   TestServer(String name, IngestLog log, Path directory, VirtualClock clock) {
     this.log = log;
-    this.members = MemberList.follow(log, directory.resolve(name), clock::nanoTime);
+    this.members = MemberList.follow(log, directory.resolve(name), version(directory.resolve(name)), clock::nanoTime);
     this.membership =
         new Membership(
             members, this, new Membership.Options("1", 0, LAG_MAX, clock, clock::nanoTime));
     membership.introduce(name, "http://" + name, () -> details);
+  }
+
+  /** The version of a server on a topic from before the upgrade. */
+  static StoredVersion version(Path roster) {
+    return StoredVersion.open(Path.of(roster + "-version"), ClusterVersion.PREVIOUS);
   }
 
   /** The details of a server of this version without demand, archive or problems. */
@@ -61,7 +67,7 @@ final class TestServer implements LocalStores, AutoCloseable {
     for (byte next : HexFormat.of().parseHex(detailsHex)) {
       out.u8(next);
     }
-    return beat.toFrame(now).withPayload(out.array(), 0, out.length());
+    return Heartbeat.frame(ClusterVersion.PREVIOUS, out, now);
   }
 
   /** Reads the other servers' heartbeats. */

@@ -81,7 +81,7 @@ final class AlertingServer implements AutoCloseable {
                 System::nanoTime));
     telemetry = open.add(SelfTelemetry.start(log, clock, "test", false));
     lease = new SwitchedLease(log);
-    documents = new LoggedDocuments(log, storage.documents(), clock, TIMEOUT, () -> true);
+    documents = new LoggedDocuments(log, storage.documents(), clock, TIMEOUT);
     incidents =
         new Incidents(
             storage.documents(), documents, RetentionGuard.none(), _ -> ServiceNames.NONE);
@@ -96,7 +96,6 @@ final class AlertingServer implements AutoCloseable {
                 agents,
                 documents,
                 isReady,
-                () -> true,
                 secrets,
                 lease,
                 clock),

@@ -129,6 +129,18 @@ final class ServerProcess implements AutoCloseable {
     kill();
   }
 
+  /** Waits for a process that refuses to start, and returns its exit status. */
+  int awaitExit() throws InterruptedException, IOException {
+    if (!running().waitFor(START_TIMEOUT)) {
+      throw new IllegalStateException("the server still runs: " + Files.readString(output));
+    }
+    return running().exitValue();
+  }
+
+  Path dataDirectory() {
+    return dataDirectory;
+  }
+
   /** Signals the process to stop, and kills it if it still runs after {@code delay}. */
   void stopAndKillWithin(Duration delay) throws InterruptedException {
     running().destroy();

@@ -216,19 +216,8 @@ class ShardRolesIT {
     assertThatThrownBy(() -> change(front, add(1, 1))).hasMessageContaining("INVALID_ARGUMENT");
 
     start("one", Map.of("cluster.shard", "1"));
-    KafkaIngestLog topic = topic(0);
-    topic.append(olderHeartbeat(false)).join();
-    ClusterFixture.awaitStatus(client, status -> ClusterFixture.states(status).containsKey("old"));
-    assertThatThrownBy(() -> change(front, add(1)))
-        .hasMessageContaining("upgrade or stop them first: old");
-    assertThat(kindsOfRecords())
-        .as("kinds that release 2aa342c knows")
-        .allMatch(kind -> kind <= 9 || kind == 255);
-
-    topic.append(olderHeartbeat(true)).join();
     ListShardsResponse map = change(front, add(1).setNow(true));
 
-    assertThat(kindsOfRecords()).contains(254);
     assertThat(map.getShards(1).getState())
         .as("the cluster has data")
         .isEqualTo(ShardEntry.State.STATE_JOINING);
@@ -238,7 +227,7 @@ class ShardRolesIT {
   }
 
   @Test
-  void profiles_wait_for_older_servers_of_all_shards_and_then_survive_an_export() throws Exception {
+  void profiles_are_routed_to_all_shards_and_survive_an_export() throws Exception {
     HeliographServer front = start("front", Map.of());
     start("one", Map.of("cluster.shard", "1"));
     var _ = change(front, add(1).setNow(true));
@@ -251,25 +240,6 @@ class ShardRolesIT {
         () ->
             viaFront.post(
                 "/v1development/profiles", "application/x-protobuf", batch.build().toByteArray());
-
-    KafkaIngestLog own = topic(0);
-    own.append(olderHeartbeat(false)).join();
-    ClusterFixture.awaitStatus(
-        viaFront, status -> ClusterFixture.states(status).containsKey("old"));
-    assertThat(send.call()).as("with an older front server").isEqualTo(503);
-    own.append(olderHeartbeat(true)).join();
-    ClusterFixture.awaitStatus(
-        viaFront,
-        status -> ClusterFixture.states(status).get("old") == ClusterServer.State.STATE_STOPPED);
-
-    KafkaIngestLog other = topic(1);
-    FutureTask<Integer> response = new FutureTask<>(send);
-    Thread.startVirtualThread(response);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> other.append(olderHeartbeat(false)).thenApply(_ -> response.isDone()).join());
-    assertThat(response.get()).as("with an older server of shard 1").isEqualTo(503);
-    assertThat(Sets.union(exports(0), exports(1))).isEmpty();
 
     await().atMost(TIMEOUT).until(() -> send.call() == 200);
     assertThat(send.call()).isEqualTo(200);
@@ -360,38 +330,5 @@ class ShardRolesIT {
       }
     }
     return found;
-  }
-
-  /** The kind byte of each record in the front servers' topic. */
-  private List<Integer> kindsOfRecords() {
-    Map<String, Object> properties = Map.of("bootstrap.servers", brokers.addresses().getFirst());
-    TopicPartition partition = new TopicPartition(cluster.topic(), 0);
-    List<Integer> kinds = new ArrayList<>();
-    try (KafkaConsumer<byte[], byte[]> consumer =
-        new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-      consumer.assign(List.of(partition));
-      long end = requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
-      for (consumer.seek(partition, 0); consumer.position(partition) < end; ) {
-        consumer.poll(TIMEOUT).forEach(record -> kinds.add(record.value()[5] & 0xFF));
-      }
-    }
-    return kinds;
-  }
-
-  /** A heartbeat of the server "old", with the fields of release 2aa342c. */
-  private static IngestFrame olderHeartbeat(boolean isLast) {
-    byte[] payload =
-        HexFormat.of()
-            .parseHex(
-                (isLast ? "000001" : "000000") + "036f6c64" + "0168" + "0131" + "00".repeat(11));
-    return new IngestFrame(
-        FrameKind.HEARTBEAT,
-        "_cluster",
-        UnixNanos.of(Instant.now()),
-        1,
-        payload,
-        0,
-        payload.length,
-        null);
   }
 }

@@ -26,6 +26,7 @@ public record ClusterView(ClusterStatus cluster) {
 
   public void show(Page page) {
     page.table(servers());
+    page.line("Cluster version " + cluster.getVersion());
     page.title("Lease");
     page.line(lease());
     page.title("Kafka");
@@ -47,6 +48,11 @@ public record ClusterView(ClusterStatus cluster) {
     if (cluster.getLeaseHolder().isEmpty()) {
       warnings.add(
           "no server holds the lease: rule results and incidents are not written, and no notifications are sent");
+    }
+    if (cluster.getOlderServersCount() > 0) {
+      warnings.add(
+          "the upgrade is unfinished, so new features and uploads of upgraded servers wait for: "
+              + String.join(", ", cluster.getOlderServersList()));
     }
     warnings.addAll(serverWarnings());
     return warnings;

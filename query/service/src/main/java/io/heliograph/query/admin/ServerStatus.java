@@ -3,6 +3,7 @@ package io.heliograph.query.admin;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.ServerProblem;
+import io.heliograph.base.upgrade.UpgradeGate;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,18 +29,8 @@ public interface ServerStatus {
     return List.of();
   }
 
-  /**
-   * Whether a running server of this server's shard cannot read a team's pods, hosts or namespaces.
-   */
-  default boolean hasOlderServer() {
-    return false;
-  }
-
-  /**
-   * Whether all running servers of this server's shard accept the TraceQL hint {@code extrapolate}.
-   */
-  default boolean supportsWeights() {
-    return true;
+  default UpgradeGate upgradeGate() {
+    return UpgradeGate.OPEN;
   }
 
   default boolean hasObjectStore() {

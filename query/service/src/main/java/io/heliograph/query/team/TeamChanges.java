@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Warns the administrator who saves or deletes a team about lost access. Thread-safe. */
-public record TeamChanges(DocumentStore store, ServerStatus status) {
+public record TeamChanges(DocumentStore store) {
   private static final List<String> ROLES_ASCENDING =
       List.of("", "viewer", "editor", "administrator");
 
@@ -40,12 +40,6 @@ public record TeamChanges(DocumentStore store, ServerStatus status) {
       warn.accept(
           "the previous version of the team %s is unreadable, so these patterns match only service.name: %s; to select by namespace, remove them, save the team, and add them again"
               .formatted(name, String.join(", ", plain)));
-    }
-    if (after.getNamespacedCount() + after.getPodsCount() + after.getHostsCount() > 0
-        && status.hasOlderServer()) {
-      warn.accept(
-          "a server of an older release cannot read pods, hosts or namespace patterns, so the team %s grants no access there; upgrade all servers, or remove these entries"
-              .formatted(name));
     }
     if (after.containsGroups("*")) {
       warn.accept(

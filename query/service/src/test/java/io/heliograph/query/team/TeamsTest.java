@@ -95,45 +95,21 @@ class TeamsTest {
     try (DocumentStore store = open()) {
       Teams teams = new Teams(store);
       assertThat(teams.withNamespaced(TENANT, "shop", json)).contains("namespaced");
-      assertThat(warnings(store, json, false)).isEmpty();
+      assertThat(warnings(store, json)).isEmpty();
 
       put(store, SHOP, "{\"services\": [\"shop/*\"], \"unknown\": 1}");
 
       assertThat(teams.withNamespaced(TENANT, "shop", json)).isEqualTo(json);
-      assertThat(warnings(store, json, false)).singleElement().asString().contains("shop/*");
+      assertThat(warnings(store, json)).singleElement().asString().contains("shop/*");
       String explicit = "{\"services\": [\"shop/*\"], \"namespaced\": [\"shop/*\"]}";
       assertThat(teams.withNamespaced(TENANT, "shop", explicit)).isEqualTo(explicit);
     }
   }
 
-  @Test
-  void saving_a_team_that_an_older_server_cannot_read_warns() {
-    try (DocumentStore store = open()) {
-      assertThat(warnings(store, ALL, true)).isEmpty();
-      for (String field : List.of("services", "pods", "hosts")) {
-        String json = "{\"%s\": [\"shop/*\"]}".formatted(field);
-        assertThat(warnings(store, json, true)).singleElement().asString().contains("older");
-        assertThat(warnings(store, json, false)).isEmpty();
-      }
-    }
-  }
-
-  private static List<String> warnings(DocumentStore store, String json, boolean hasOlderServer) {
-    ServerStatus status =
-        new ServerStatus() {
-          @Override
-          public GetStatusResponse of(String tenant) {
-            return GetStatusResponse.getDefaultInstance();
-          }
-
-          @Override
-          public boolean hasOlderServer() {
-            return hasOlderServer;
-          }
-        };
+  private static List<String> warnings(DocumentStore store, String json) {
     List<String> warnings = new ArrayList<>();
     String stored = new Teams(store).withNamespaced(TENANT, "shop", json);
-    new TeamChanges(store, status).warn(TENANT, SHOP, Optional.of(stored), warnings::add);
+    new TeamChanges(store).warn(TENANT, SHOP, Optional.of(stored), warnings::add);
     return warnings;
   }
 

@@ -12,6 +12,7 @@ import io.heliograph.archive.log.LogShipper;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.cluster.ArchiveHealth;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.objectstore.RequestCounts;
@@ -169,11 +170,11 @@ public final class ArchiveReport {
   }
 
   /** The problem that the backup is falling behind. */
-  public Optional<Blocker> staleness() {
-    return archive.filter(own -> !own.isSuperseded()).flatMap(this::staleness);
+  public Optional<Blocker> staleness(UpgradeGate gate) {
+    return archive.filter(own -> !own.isSuperseded()).flatMap(own -> staleness(own, gate));
   }
 
-  private Optional<Blocker> staleness(Archive own) {
+  private Optional<Blocker> staleness(Archive own, UpgradeGate gate) {
     if (own.isShippingFailing()) {
       return Optional.of(new Blocker("uploads of the ingest log fail", Remedy.CHECK_OBJECT_STORE));
     }
@@ -188,7 +189,7 @@ public final class ArchiveReport {
         ? Optional.of(
             new Blocker(
                 "no snapshot was uploaded for " + ageMax.toMinutes() + " min",
-                Remedy.REPAIR_SNAPSHOT))
+                gate.isOpen() ? Remedy.REPAIR_SNAPSHOT : Remedy.FINISH_UPGRADE))
         : Optional.empty();
   }
 

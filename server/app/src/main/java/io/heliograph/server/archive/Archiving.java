@@ -9,7 +9,6 @@ import io.heliograph.archive.log.SharedLogShipper;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.consumer.SignalStore;
 import io.heliograph.ingestlog.AppendResult;
@@ -91,6 +90,11 @@ public final class Archiving {
     }
 
     @Override
+    public boolean mayUpload() {
+      return running.upgradeGate().isOpen();
+    }
+
+    @Override
     public boolean isCurrent() {
       return running.agents().behind().isEmpty() && running.lagFailure().isEmpty();
     }
@@ -158,24 +162,15 @@ public final class Archiving {
   }
 
   /** The stores that have sealed partitions or blocks. */
-  private List<ArchivedStore> stores(Mode.Running running) {
+  private List<ArchivedStore> stores() {
     return storage.signalStores().stream()
         .map(store ->
             new ArchivedStore(
                 store.signal().label(),
-                uploads(store, running),
+                store.sealedStore(),
                 store::gaps,
                 settings.duration(SignalKeys.of(store.signal()).localRetention())))
         .toList();
-  }
-
-  /** Metric blocks are uploaded only when all servers can read their format. */
-  private static SealedStore uploads(SignalStore store, Mode.Running running) {
-    return store.signal() == Signal.METRICS
-        ? new GatedUploads(
-            store.sealedStore(),
-            () -> running.serversWithout(Capability.PAGED_METRIC_BLOCKS).isEmpty())
-        : store.sealedStore();
   }
 
   /**
@@ -202,7 +197,7 @@ public final class Archiving {
               .snapshots()
               .orElseGet(() ->
                   open.add(DataSnapshots.open(storage.root(), running.agents(), System::nanoTime)));
-      List<ArchivedStore> stores = stores(running);
+      List<ArchivedStore> stores = stores();
       open.add(archive.get())
           .start(
               new ServerAdapter(storage, isShared, stores, running, snapshots),

@@ -27,25 +27,21 @@ public final class LoggedDocuments implements DocumentChanges {
   private final DocumentStore documents;
   private final InstantSource clock;
   private final Duration timeout;
-  private final BooleanSupplier mayUseQuotas;
   private final DocumentMemory memory;
 
   /**
    * @param timeout how long to wait for the store to apply a change that is in the log
-   * @param mayUseQuotas whether all servers can read {@link DocumentChange#usesQuotas}
    */
   public LoggedDocuments(
       IngestLog log,
       DocumentStore documents,
       InstantSource clock,
-      Duration timeout,
-      BooleanSupplier mayUseQuotas) {
+      Duration timeout) {
     this(
         log,
         documents,
         clock,
         timeout,
-        mayUseQuotas,
         new DocumentMemory(documents, StateMemory.OF_THIS_PROCESS));
   }
 
@@ -54,19 +50,17 @@ public final class LoggedDocuments implements DocumentChanges {
       DocumentStore documents,
       InstantSource clock,
       Duration timeout,
-      BooleanSupplier mayUseQuotas,
       DocumentMemory memory) {
     this.memory = memory;
     this.log = log;
     this.documents = documents;
     this.clock = clock;
     this.timeout = timeout;
-    this.mayUseQuotas = mayUseQuotas;
   }
 
   /** Returns a copy that writes through another view of the same log, such as the lease's. */
   public LoggedDocuments through(IngestLog other) {
-    return new LoggedDocuments(other, documents, clock, timeout, mayUseQuotas, memory);
+    return new LoggedDocuments(other, documents, clock, timeout, memory);
   }
 
   /** The memory of the documents. One caller must keep it up to date, and close it. */
@@ -81,16 +75,7 @@ public final class LoggedDocuments implements DocumentChanges {
     CompletableFuture<ChangeResult> result = documents.outcomes().await(requestId);
     try {
       long received = UnixNanos.of(clock.instant());
-      // An older server that is only stopped must still be able to read all updates, and all
-      // changes
-      // of small tenants.
-      boolean isNew =
-          documents.newest(tenant, change.key()).map(one -> one.isDeleted()).orElse(true);
-      DocumentChange logged =
-          isNew && documents.needsQuotas(tenant) && mayUseQuotas.getAsBoolean()
-              ? change.withQuotas()
-              : change;
-      if (log.append(logged.toFrame(tenant, received, requestId)).get()
+      if (log.append(change.withQuotas().toFrame(tenant, received, requestId)).get()
           instanceof AppendResult.Rejected rejected) {
         throw unavailable("the ingest log rejected the write: " + rejected.reason());
       }

@@ -8,7 +8,6 @@ import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
-import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Membership;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ha.Elections;
@@ -44,39 +43,22 @@ public final class HaTracking implements AutoCloseable {
           "Further series get the samples of both replicas. Raise the heap.");
 
   private final HaTracker tracker;
-  private final Optional<Membership> cluster;
   private final ServerClock clock;
   private final MemoryBudget memory = ProcessBudget.MEMORY.part(Long.MAX_VALUE);
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread =
       Thread.ofPlatform().name("ha-tracker").daemon().unstarted(this::run);
 
-  private volatile HaTracker.Peers peers;
   private volatile Optional<OtlpReceiver> receiver = Optional.empty();
 
-  private HaTracking(
-      HaTracker.Config config,
-      Elections elections,
-      Optional<Membership> cluster,
-      ServerClock clock) {
-    this.cluster = cluster;
+  private HaTracking(HaTracker tracker, ServerClock clock) {
+    this.tracker = tracker;
     this.clock = clock;
-    this.peers = peersIn(cluster);
-    this.tracker = new HaTracker(config, elections, () -> peers);
-  }
-
-  private static HaTracker.Peers peersIn(Optional<Membership> cluster) {
-    if (cluster.isEmpty()) {
-      return HaTracker.Peers.NONE;
-    }
-    return cluster.get().othersWithout(Capability.SAMPLE_ANNOUNCEMENTS).isEmpty()
-        ? HaTracker.Peers.CURRENT
-        : HaTracker.Peers.OLDER;
   }
 
   /** Empty if no replica label is set. */
   public static Optional<HaTracking> start(
-      Settings settings, Elections elections, Optional<Membership> cluster, ServerClock clock) {
+      Settings settings, Elections elections, boolean isShared, ServerClock clock) {
     String label = settings.text(ConfigKey.METRICS_HA_REPLICA_LABEL);
     if (label.isEmpty()) {
       return Optional.empty();
@@ -96,7 +78,7 @@ public final class HaTracking implements AutoCloseable {
     HaTracker.Config config =
         new HaTracker.Config(
             label, clusterLabels, timeout, budget.heldRequestsBytes(), budget.seriesOwnersBytes());
-    HaTracking tracking = new HaTracking(config, elections, cluster, clock);
+    HaTracking tracking = new HaTracking(new HaTracker(config, elections, isShared), clock);
     tracking.thread.start();
     return Optional.of(tracking);
   }
@@ -167,7 +149,6 @@ public final class HaTracking implements AutoCloseable {
     while (clock.awaitNextRound(closing, tracker.publishInterval())) {
       memory.chargeTotal("ha_pairs", tracker.sizeBytes());
       try {
-        peers = peersIn(cluster);
         try {
           tracker.publish(clock.millis());
         } finally {

@@ -4,11 +4,13 @@ import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.MemberList;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ServerDetails;
+import io.heliograph.cluster.StoredVersion;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.kafkalog.KafkaIngestLog;
@@ -76,10 +78,11 @@ final class ClusterMode implements Mode {
   }
 
   @Override
-  public Running follow(List<LogConsumer> consumers, Closeables open) {
+  public Running follow(List<LogConsumer> consumers, int clusterVersion, Closeables open) {
     LongSupplier nanoTime = environment.nanoTime();
+    StoredVersion version = StoredVersion.open(directory.cluster(), clusterVersion);
     MemberList members =
-        open.add(MemberList.follow(storage.ingestLog(), directory.members(), nanoTime));
+        open.add(MemberList.follow(storage.ingestLog(), directory.members(), version, nanoTime));
     ConsumerAgents agents =
         open.add(
             ConsumerAgents.startWithoutRetries(
@@ -91,10 +94,16 @@ final class ClusterMode implements Mode {
             settings.lagMax(),
             environment.clock(),
             nanoTime);
+    Membership membership =
+        open.add(new Membership(members, new AgentStores(agents, storage), options));
+    if (membership.isUpgraded()) {
+      // On a new topic, the version must precede the first frame that an older server misreads.
+      var _ = log.append(membership.versionFrame());
+    }
     return new Joined(
         agents,
         members,
-        open.add(new Membership(members, new AgentStores(agents, storage), options)),
+        membership,
         open.add(DataSnapshots.open(directory.root(), agents, nanoTime)));
   }
 
@@ -171,6 +180,11 @@ final class ClusterMode implements Mode {
     }
 
     @Override
+    public UpgradeGate upgradeGate() {
+      return new ClusterGate(membership);
+    }
+
+    @Override
     public List<Long> peerClocks() {
       return members.clocksExcept(membership.name());
     }
@@ -194,6 +208,8 @@ final class ClusterMode implements Mode {
     public Optional<ClusterStatus> cluster() {
       return Optional.of(
           ClusterReport.of(membership.members(), membership.name(), members.lease())
+              .setVersion(members.version())
+              .addAllOlderServers(membership.olderServers())
               .setKafka(ClusterReport.kafka(settings.kafka().topic(), log))
               .build());
     }

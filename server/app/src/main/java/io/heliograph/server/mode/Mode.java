@@ -3,7 +3,7 @@ package io.heliograph.server.mode;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.base.blocker.Blocker;
-import io.heliograph.cluster.Capability;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ServerDetails;
@@ -75,9 +75,10 @@ public sealed interface Mode permits SingleMode, ClusterMode {
   /**
    * Starts feeding the consumers from the log.
    *
+   * @param clusterVersion the result of the {@link VersionCheck}
    * @param open collects the resources to close
    */
-  Running follow(List<LogConsumer> consumers, Closeables open);
+  Running follow(List<LogConsumer> consumers, int clusterVersion, Closeables open);
 
   /**
    * A cluster member's topic, and the servers that consume it.
@@ -116,9 +117,8 @@ public sealed interface Mode permits SingleMode, ClusterMode {
       return Optional.empty();
     }
 
-    /** The other running servers of this shard that lack a capability. */
-    default List<String> serversWithout(Capability capability) {
-      return sharedLog().map(log -> log.membership().othersWithout(capability)).orElse(List.of());
+    default UpgradeGate upgradeGate() {
+      return UpgradeGate.OPEN;
     }
 
     /** The error that a shared log reports, if any. */

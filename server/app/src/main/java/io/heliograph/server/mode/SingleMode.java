@@ -63,7 +63,7 @@ record SingleMode(Storage storage, Duration drainTimeout, LongSupplier nanoTime)
   }
 
   @Override
-  public Running follow(List<LogConsumer> consumers, Closeables open) {
+  public Running follow(List<LogConsumer> consumers, int clusterVersion, Closeables open) {
     IngestLog log = storage.ingestLog();
     ConsumerAgents agents =
         open.add(ConsumerAgents.start(log, consumers, Mode.setAside(storage), nanoTime));

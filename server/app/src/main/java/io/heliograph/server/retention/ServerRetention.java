@@ -11,7 +11,6 @@ import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Member;
 import io.heliograph.consumer.ThinningPart;
 import io.heliograph.documentstore.DocumentLoss;
@@ -237,23 +236,6 @@ public final class ServerRetention implements RetentionHost {
   }
 
   @Override
-  public List<String> olderServers() {
-    return running.serversWithout(Capability.RETENTION_RULES);
-  }
-
-  @Override
-  public boolean doAllRunLogql() {
-    // A rule can contain a search, for which replicas must keep the same records.
-    return running.serversWithout(Capability.LOGQL_RETENTION_RULES).isEmpty()
-        && running.serversWithout(Capability.ESCAPED_WORDS).isEmpty();
-  }
-
-  @Override
-  public boolean doAllMaskSeries() {
-    return running.serversWithout(Capability.SCOPED_SERIES_RULES).isEmpty();
-  }
-
-  @Override
   public void awaitApplied() throws InterruptedException {
     if (!running.agents().awaitApplied(CATCH_UP_TIMEOUT)) {
       throw unavailable("the stores lag behind the ingest log");
@@ -269,13 +251,10 @@ public final class ServerRetention implements RetentionHost {
   @Override
   public void thin(String tenant, RuleSignal signal, Thinning decision)
       throws InterruptedException {
-    // An older replica ignores the extensions, and all replicas must keep the same records.
-    boolean areAllUpgraded = running.serversWithout(Capability.EXTENDED_TEXT_RULES).isEmpty();
-    Thinning common = areAllUpgraded ? decision : decision.withoutExtensions();
     appending.lockInterruptibly();
     try {
       for (IngestFrame part :
-          ThinningPart.frames(signal(signal), tenant, common, wallUnixNanos())) {
+          ThinningPart.frames(signal(signal), tenant, decision, wallUnixNanos())) {
         append(part);
       }
     } finally {

@@ -10,9 +10,11 @@ import io.heliograph.api.v1.ShardSpec;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Capability;
+import io.heliograph.base.upgrade.ClusterVersion;
+import io.heliograph.cluster.Peers;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.documentstore.ChangeResult;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.kafkalog.TopicException;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.server.config.ConfigKey;
@@ -62,7 +64,6 @@ final class ShardAdministration {
     Set<Integer> removed = Set.copyOf(request.getRemoveList());
     List<Shard> requested = requested(request, removed);
     List<Shard> added = withReadyServers(requested);
-    requireNoOlderServer(request.getDiscardData());
     ShardMap map = currentMap();
     boolean isNow = request.getNow() && map.version() == 0;
     if (isNow
@@ -191,7 +192,9 @@ final class ShardAdministration {
     List<String> reasons = new ArrayList<>();
     for (String topic : candidateTopics(shard)) {
       try {
-        List<ServerReport> servers = discovery.servers(topic);
+        List<IngestFrame> heartbeats = sharding.topics().heartbeats(topic, Peers.ROUND);
+        requireUpgraded(shard, heartbeats);
+        List<ServerReport> servers = Peers.of(heartbeats);
         if (!servers.isEmpty() && servers.getFirst().isReady()) {
           List<String> advertised = ShardDiscovery.addresses(servers.stream());
           return new Shard(
@@ -212,6 +215,17 @@ final class ShardAdministration {
                 String.join("; ", reasons)));
   }
 
+  /** An older server would reject the calls of this one. */
+  private static void requireUpgraded(Shard shard, List<IngestFrame> heartbeats)
+      throws IOException {
+    List<String> older = Peers.below(ClusterVersion.CURRENT, heartbeats);
+    if (!older.isEmpty()) {
+      throw new IOException(
+          "shard %d has servers of an older release; upgrade or stop them first: %s"
+              .formatted(shard.number(), String.join(", ", older)));
+    }
+  }
+
   /**
    * The requested topic. If there is none: the topic in the map, then the default one, which the
    * shard uses after all servers have moved to a new topic.
@@ -225,19 +239,6 @@ final class ShardAdministration {
             Stream.of(Shard.topicOf(shard.number(), discovery.frontTopic())))
         .distinct()
         .toList();
-  }
-
-  private void requireNoOlderServer(boolean isDiscarding) {
-    Capability needed = isDiscarding ? Capability.DISCARDED_SHARDS : Capability.SHARDS;
-    List<String> older = dependencies.log().membership().othersWithout(needed);
-    if (!older.isEmpty()) {
-      throw failure(
-          Status.FAILED_PRECONDITION,
-          "these servers run a version "
-              + (isDiscarding ? "that cannot discard shards" : "without shards")
-              + "; upgrade or stop them first: "
-              + String.join(", ", older));
-    }
   }
 
   private ShardMap currentMap() {
@@ -278,11 +279,7 @@ final class ShardAdministration {
     return new ShardMap(map.version(), shards, map.spans(), map.logs(), map.points());
   }
 
-  /** Marks the topic as sharded first, so that older servers stop before they reach the map. */
   private void write(ShardMap next, String principal) throws InterruptedException {
-    if (!dependencies.log().topic().markSharded().join()) {
-      throw failure(Status.UNAVAILABLE, "Kafka rejected the write; the shard map is unchanged");
-    }
     switch (StoredShardMap.write(next, principal, changes)) {
       case ChangeResult.Done done ->
           LOG.atInfo()

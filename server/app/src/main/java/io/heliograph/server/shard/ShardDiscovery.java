@@ -1,7 +1,6 @@
 package io.heliograph.server.shard;
 
 import io.heliograph.base.shard.Shard;
-import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.Peers;
@@ -17,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /** Finds the running servers of shards by the heartbeats in their topics. Thread-safe. */
-record ShardDiscovery(Sharding sharding) implements ProfileAdmission.Servers {
+record ShardDiscovery(Sharding sharding) {
 
   /** The most addresses that the map lists for one shard. */
   static final int ADDRESSES_MAX = 16;
@@ -49,20 +48,6 @@ record ShardDiscovery(Sharding sharding) implements ProfileAdmission.Servers {
    */
   List<ServerReport> servers(String topic) throws InterruptedException {
     return Peers.of(sharding.topics().heartbeats(topic, Peers.ROUND));
-  }
-
-  @Override
-  public Optional<Boolean> areOwnUpgraded() {
-    Membership membership = sharding.dependencies().log().membership();
-    return membership.knowsOthers()
-        ? Optional.of(membership.othersWithout(Capability.PROFILES).isEmpty())
-        : Optional.empty();
-  }
-
-  @Override
-  public Map<String, Boolean> read(Shard shard) throws InterruptedException {
-    String topic = shard.number() == 0 ? frontTopic() : shard.topic();
-    return Peers.support(sharding.topics().heartbeats(topic, Peers.ROUND), Capability.PROFILES);
   }
 
   /** Shard 0, with this server's topic and the running front servers. */

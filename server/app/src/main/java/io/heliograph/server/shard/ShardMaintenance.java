@@ -10,6 +10,7 @@ import io.heliograph.cluster.Member;
 import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.MetricStoreConfig;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lease holder's periodic work in a cluster with shards: it keeps the addresses in the map
- * current, sends the periods of retention rules to the shards, removes expired periods and shards
+ * current, sends the cluster version and the periods of retention rules to the shards, removes expired periods and shards
  * from the map, and divides the tenants' series and size limits among the shards. With shards or
  * receivers, it also updates the {@link ClusterTenants}.
  *
@@ -145,12 +146,16 @@ public final class ShardMaintenance implements AutoCloseable {
 
   private boolean tryRound(ShardMap map) throws InterruptedException {
     try {
+      Membership membership = sharding.dependencies().log().membership();
+      if (membership.isUpgraded()) {
+        send(membership.versionFrame(), map);
+      }
       if (!map.isSingle()) {
         sharding.histories().recordMissing(sharding.topics(), changes);
       }
       refreshAddresses(map);
       RulePeriods periods = rules.periods();
-      send(periods, map);
+      send(RulePeriodsFeed.frame(periods, nowUnixNanos()), map);
       removeExpired(sharding.map(), periods);
       divideLimits(sharding.map());
       isFailing = false;
@@ -178,11 +183,11 @@ public final class ShardMaintenance implements AutoCloseable {
     }
   }
 
-  /** Does not wait: a shard that misses the frame keeps its data until the next one. */
-  private void send(RulePeriods periods, ShardMap map) {
+  /** Does not wait: a shard that misses the frame gets it in the next round. */
+  private void send(IngestFrame frame, ShardMap map) {
     for (Shard shard : map.shards()) {
       if (shard.number() != 0) {
-        var _ = sharding.append(shard, RulePeriodsFeed.frame(periods, nowUnixNanos()));
+        var _ = sharding.append(shard, frame);
       }
     }
   }

@@ -66,9 +66,6 @@ public final class Sharding implements AutoCloseable {
   /** Above this lag, the map may lack a shard that already receives spans and log records. */
   private static final Duration MAP_LAG_WARNING_THRESHOLD = Duration.ofMinutes(1);
 
-  /** An older server that starts behind the last sharded mark stops at the next one. */
-  private static final int STEPS_PER_MARK = 10;
-
   /** Demand is measured once per heartbeat. */
   private static final int STEPS_PER_DEMAND = 2;
 
@@ -117,7 +114,7 @@ public final class Sharding implements AutoCloseable {
             Math.max(1, ProcessBudget.OF_THIS_PROCESS.threads() / 2),
             Thread.ofPlatform().name("shard-join-", 0).daemon().factory());
     this.metricStores = new ShardMetricStores(settings, this, dependencies.storage().metrics());
-    ShardRouter shards =
+    this.router =
         new ShardRouter(
             dependencies.storage().ingestLog(),
             map,
@@ -125,13 +122,6 @@ public final class Sharding implements AutoCloseable {
             this::isMapStale,
             this::afterJoinDelay,
             new SeriesAdmission(metricStores, () -> receivingServers));
-    this.router =
-        new ProfileAdmission(
-            shards,
-            map,
-            new ShardDiscovery(this),
-            task -> Thread.ofVirtual().name("shard-discovery").start(task),
-            System::nanoTime);
   }
 
   /** Starts to follow the map, and to connect to the topics that it lists. */
@@ -387,9 +377,6 @@ public final class Sharding implements AutoCloseable {
     if (!current.isSingle() || topics != null) {
       topics()
           .retain(current.shards().stream().skip(1).map(Shard::topic).collect(Collectors.toSet()));
-    }
-    if (current.version() > 0 && steps % STEPS_PER_MARK == 0) {
-      var _ = dependencies.log().topic().markSharded();
     }
     if (current.version() > 0 && steps % STEPS_PER_DEMAND == 0) {
       rates.step(dependencies.log().membership().others());

@@ -21,26 +21,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes a server's {@link LaneSetting} to the log after its start. Thread-safe.
  *
- * <p>Release 080d914 gives every tenant all lanes, whatever the rule says. While such a server
- * runs, a rule that follows the load would give the replicas different partitions. A backlog can
- * also contain a rule that the stores have not seen. The setting is therefore checked twice: when
- * the other servers are known, and again when all are upgraded and the stores have caught up.
+ * <p>A backlog can contain a rule that the stores have not seen. The setting is therefore checked
+ * at once, and again when the stores have caught up.
  */
 public final class LaneAnnouncer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LaneAnnouncer.class);
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  /** The other running servers of the log. */
-  public enum Peers {
-    /** Their heartbeats have not been read yet. */
-    UNKNOWN,
-    /** At least one gives every tenant all lanes. */
-    OLDER,
-    /** All apply a rule that follows the load, or there are none. */
-    CURRENT
-  }
 
   /**
    * The state that decides what is written.
@@ -50,8 +38,7 @@ public final class LaneAnnouncer implements AutoCloseable {
    */
   public record Inputs(
       Supplier<Collection<LaneRule>> rules,
-      BooleanSupplier areStoresBehind,
-      Supplier<Peers> peers) {}
+      BooleanSupplier areStoresBehind) {}
 
   private final LaneSetting setting;
   private final Consumer<LaneRule> writer;
@@ -68,7 +55,7 @@ public final class LaneAnnouncer implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Makes the first check at once if it can. Does not block. */
+  /** Makes the first check at once. Does not block. */
   public static LaneAnnouncer start(
       LaneSetting setting, IngestLog log, Inputs inputs, ServerClock clock) {
     LaneAnnouncer announcer =
@@ -88,14 +75,12 @@ public final class LaneAnnouncer implements AutoCloseable {
 
   /** Makes a check if one is due, and returns whether that was the last. */
   boolean step() {
-    Peers peers = inputs.peers.get();
     boolean areBehind = inputs.areStoresBehind.getAsBoolean();
-    boolean isLast = peers == Peers.CURRENT && !areBehind;
-    if (isLast || (!hasChecked && peers != Peers.UNKNOWN)) {
+    if (!areBehind || !hasChecked) {
       hasChecked = true;
-      setting.toAnnounce(inputs.rules.get(), areBehind, peers == Peers.CURRENT).ifPresent(writer);
+      setting.toAnnounce(inputs.rules.get(), areBehind).ifPresent(writer);
     }
-    return isLast;
+    return !areBehind;
   }
 
   /** Retries while the log rejects the frame. */

@@ -60,13 +60,12 @@ public final class LaneSetting {
    *
    * @param stores the current rule of each store
    * @param areBehind whether the log has frames that the stores have not seen
-   * @param canFollowLoad whether all servers of the log apply a rule that follows the load
    */
   Optional<LaneRule> toAnnounce(
-      Collection<LaneRule> stores, boolean areBehind, boolean canFollowLoad) {
+      Collection<LaneRule> stores, boolean areBehind) {
     int highest = stores.stream().mapToInt(LaneRule::count).max().orElse(1);
     LaneRule wanted =
-        new LaneRule(isExplicit ? count : Math.max(count, highest), canFollowLoad ? busyBytes : 0);
+        new LaneRule(isExplicit ? count : Math.max(count, highest), busyBytes);
     boolean needsUpdate;
     if (isExplicit) {
       needsUpdate = areBehind || stores.stream().anyMatch(rule -> !rule.equals(wanted));
@@ -74,7 +73,7 @@ public final class LaneSetting {
       boolean isHigher = highest <= count && stores.stream().anyMatch(rule -> rule.count() < count);
       boolean hasOtherSize =
           stores.stream().anyMatch(rule -> rule.count() > 1 && rule.busyBytes() != busyBytes);
-      needsUpdate = isHigher || (canFollowLoad && hasOtherSize);
+      needsUpdate = isHigher || hasOtherSize;
     }
     return needsUpdate ? Optional.of(wanted) : Optional.empty();
   }

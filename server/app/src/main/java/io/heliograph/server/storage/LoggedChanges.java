@@ -3,7 +3,7 @@ package io.heliograph.server.storage;
 import io.grpc.Status;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Capability;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.incidents.store.DeletedQuotes;
@@ -15,7 +15,6 @@ import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.RowDeletions;
-import io.heliograph.query.admin.TextDeletions;
 import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
@@ -42,13 +41,13 @@ public final class LoggedChanges implements RowDeletions {
   private final Outcomes<DeletedRows> profiles;
   private final DocumentStore documents;
   private final InstantSource clock;
-  private final Function<Capability, List<String>> serversWithout;
+  private final UpgradeGate gate;
 
   public LoggedChanges(
       IngestLog log,
       Storage storage,
       InstantSource clock,
-      Function<Capability, List<String>> serversWithout) {
+      UpgradeGate gate) {
     this.log = log;
     this.spans = storage.traces().consumer().deletions();
     this.logRecords = storage.logs().consumer().deletions();
@@ -56,7 +55,7 @@ public final class LoggedChanges implements RowDeletions {
     this.profiles = storage.profiles().consumer().deletions();
     this.documents = storage.documents();
     this.clock = clock;
-    this.serversWithout = serversWithout;
+    this.gate = gate;
   }
 
   @Override
@@ -80,9 +79,6 @@ public final class LoggedChanges implements RowDeletions {
 
   @Override
   public CompletableFuture<DeletedRows> profiles(String tenant, Filter filter, TimeRange range) {
-    require(
-        Capability.PROFILES,
-        "cannot delete profiles, because older servers cannot read the request");
     return delete(tenant, deletion(Signal.PROFILES, filter, range), profiles);
   }
 
@@ -93,29 +89,7 @@ public final class LoggedChanges implements RowDeletions {
 
   @Override
   public void checkQuotes() {
-    require(
-        Capability.ERASED_QUOTES,
-        "cannot delete items that incidents quote, because older servers would keep the quotes");
-  }
-
-  private void require(Capability capability, String otherwise) {
-    List<String> older = serversWithout.apply(capability);
-    if (!older.isEmpty()) {
-      throw Status.FAILED_PRECONDITION
-          .withDescription(otherwise + "; upgrade " + String.join(", ", older))
-          .asRuntimeException();
-    }
-  }
-
-  @Override
-  public void checkLogFilter(Filter filter, TextRules rules) {
-    TextDeletions.check(filter, serversWithout.apply(Capability.ESCAPED_WORDS));
-    TextDeletions.check(rules, serversWithout.apply(Capability.EXACT_DELETIONS));
-  }
-
-  @Override
-  public boolean hasExtendedRules() {
-    return serversWithout.apply(Capability.EXTENDED_TEXT_RULES).isEmpty();
+    gate.require("delete items that incidents quote");
   }
 
   private static RowDeletion deletion(Signal signal, Filter filter, TimeRange range) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.time.ServerClock;
-import io.heliograph.server.storage.LaneAnnouncer.Peers;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,37 +14,29 @@ class LaneAnnouncerTest {
   private final List<LaneRule> written = new ArrayList<>();
   private LaneRule ofStores = LaneRule.ONE;
   private boolean areBehind;
-  private Peers peers = Peers.UNKNOWN;
 
   private LaneAnnouncer announcer(int cores) {
     return new LaneAnnouncer(
         LaneSettingTest.read("auto", cores, 1L << 30),
         written::add,
-        new LaneAnnouncer.Inputs(() -> List.of(ofStores), () -> areBehind, () -> peers),
+        new LaneAnnouncer.Inputs(() -> List.of(ofStores), () -> areBehind),
         ServerClock.of(InstantSource.system()));
   }
 
   @Test
-  void rollingUpgrade_followsTheLoad_onlyAfterTheLastOlderServer() {
+  void backlog_doesNotDelayTheRule_whichIsWrittenOnce() {
     LaneAnnouncer announcer = announcer(8);
-    assertThat(announcer.step()).isFalse();
-    assertThat(written).isEmpty();
+    areBehind = true;
 
-    peers = Peers.OLDER;
     assertThat(announcer.step()).isFalse();
     assertThat(announcer.step()).isFalse();
-    assertThat(written).containsExactly(LaneRule.all(4));
 
-    ofStores = LaneRule.all(4);
-    peers = Peers.CURRENT;
-    assertThat(announcer.step()).isTrue();
-    assertThat(written).containsExactly(LaneRule.all(4), LaneSettingTest.byLoad(4));
+    assertThat(written).containsExactly(LaneSettingTest.byLoad(4));
   }
 
   @Test
   void ruleInTheBacklog_isReplaced_onceTheStoresHaveSeenIt() {
     LaneAnnouncer announcer = announcer(2);
-    peers = Peers.CURRENT;
     areBehind = true;
     assertThat(announcer.step()).isFalse();
 

@@ -33,31 +33,30 @@ class LaneSettingTest {
   @Test
   void auto_followsCoresAndHeap() {
     List<LaneRule> one = stores(1, 1);
-    assertThat(read("auto", 2, HEAP).toAnnounce(one, true, true)).isEmpty();
-    assertThat(read("Auto", 6, HEAP).toAnnounce(one, false, true)).hasValue(byLoad(3));
-    assertThat(read("auto", 32, HEAP).toAnnounce(one, false, true)).hasValue(byLoad(4));
-    assertThat(read("auto", 32, 16 * HEAP).toAnnounce(one, false, true)).hasValue(byLoad(8));
+    assertThat(read("auto", 2, HEAP).toAnnounce(one, true)).isEmpty();
+    assertThat(read("Auto", 6, HEAP).toAnnounce(one, false)).hasValue(byLoad(3));
+    assertThat(read("auto", 32, HEAP).toAnnounce(one, false)).hasValue(byLoad(4));
+    assertThat(read("auto", 32, 16 * HEAP).toAnnounce(one, false)).hasValue(byLoad(8));
   }
 
   @Test
   void auto_neverReducesLanes() {
-    assertThat(read("auto", 4, HEAP).toAnnounce(stores(5, 5), true, true)).isEmpty();
-    assertThat(read("auto", 4, HEAP).toAnnounce(stores(5, 1), true, true)).isEmpty();
+    assertThat(read("auto", 4, HEAP).toAnnounce(stores(5, 5), true)).isEmpty();
+    assertThat(read("auto", 4, HEAP).toAnnounce(stores(5, 1), true)).isEmpty();
   }
 
   @Test
   void auto_keepsTheNumberOfAnOlderRelease_butGivesItOnlyToBusyTenants() {
     List<LaneRule> old = List.of(LaneRule.all(8), LaneRule.all(8));
-    assertThat(read("auto", 2, HEAP).toAnnounce(old, false, false)).isEmpty();
-    assertThat(read("auto", 2, HEAP).toAnnounce(old, false, true)).hasValue(byLoad(8));
+    assertThat(read("auto", 2, HEAP).toAnnounce(old, false)).hasValue(byLoad(8));
   }
 
   @Test
   void number_isAppended_unlessTheStoresAreKnownToHaveIt() {
-    assertThat(read("2", 2, HEAP).toAnnounce(stores(5, 5), false, true)).hasValue(byLoad(2));
-    assertThat(read("2", 2, HEAP).toAnnounce(stores(2, 1), false, true)).hasValue(byLoad(2));
-    assertThat(read("2", 2, HEAP).toAnnounce(stores(2, 2), true, true)).hasValue(byLoad(2));
-    assertThat(read("2", 2, HEAP).toAnnounce(stores(2, 2), false, true)).isEmpty();
+    assertThat(read("2", 2, HEAP).toAnnounce(stores(5, 5), false)).hasValue(byLoad(2));
+    assertThat(read("2", 2, HEAP).toAnnounce(stores(2, 1), false)).hasValue(byLoad(2));
+    assertThat(read("2", 2, HEAP).toAnnounce(stores(2, 2), true)).hasValue(byLoad(2));
+    assertThat(read("2", 2, HEAP).toAnnounce(stores(2, 2), false)).isEmpty();
   }
 
   @Test

@@ -43,7 +43,7 @@ class DetectorsIT {
         new HaTracker(
             new HaTracker.Config("replica", List.of(), Duration.ofSeconds(1), 1, 1),
             unused(Elections.class),
-            () -> HaTracker.Peers.NONE);
+            false);
     HaTracker.Output output = unused(HaTracker.Output.class);
     Runnable locking = () -> tracker.storeHeld(output, 0, false);
     locking.run();
