@@ -70,7 +70,8 @@ final class RecordLayout {
             + tenant.length
             + (compressed == null ? frame.payloadLength() : compressed.length);
     int flags = (compressed == null ? 0 : COMPRESSED) | (request == null ? 0 : HAS_REQUEST_ID);
-    ByteOutput out = begin(length, versionOf(frame), frame.kind().code(), flags, tenant.length, numbering);
+    ByteOutput out =
+        begin(length, versionOf(frame), frame.kind().code(), flags, tenant.length, numbering);
     out.u64(frame.receivedUnixNanos());
     out.u32(frame.payloadLength());
     out.u8(frame.formatVersion() & 0xFF);

@@ -4,17 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.ingestlog.AppendResult;
-import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.PayloadCompressor;
 import io.heliograph.ingestlog.ShardWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -196,7 +193,8 @@ public final class ShardTopics implements AutoCloseable {
    */
   public List<IngestFrame> heartbeats(String name, Duration duration) throws InterruptedException {
     KafkaLogConfig topic = config.withTopic(name);
-    try (HeartbeatReader reader = new HeartbeatReader(topic, TopicState.of(describe(name).get()).id())) {
+    try (HeartbeatReader reader =
+        new HeartbeatReader(topic, TopicState.of(describe(name).get()).id())) {
       return reader.listen(duration, _ -> false);
     } catch (ExecutionException | KafkaException e) {
       throw TopicException.ofOpening(topic, e);

@@ -93,7 +93,8 @@ class RecordLayoutTest {
   @Test
   void heartbeat_hasTheClusterVersionAsItsRecordVersion() {
     for (int version = ClusterVersion.PREVIOUS; version <= ClusterVersion.CURRENT + 1; version++) {
-      IngestFrame beat = new IngestFrame(FrameKind.HEARTBEAT, "t", 5, version, new byte[0], 0, 0, null);
+      IngestFrame beat =
+          new IngestFrame(FrameKind.HEARTBEAT, "t", 5, version, new byte[0], 0, 0, null);
       byte[] record = RecordLayout.frame(NUMBERING, beat, null);
 
       assertThat(record[4]).isEqualTo((byte) version);

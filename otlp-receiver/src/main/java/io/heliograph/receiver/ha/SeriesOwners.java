@@ -98,9 +98,7 @@ final class SeriesOwners {
     }
   }
 
-  /**
-   * A stale marker is written twice, because the encoding has no flag for it.
-   */
+  /** A stale marker is written twice, because the encoding has no flag for it. */
   private void announce(long rank, List<ReplicaSample> samples) {
     if (announcements == null) {
       return;

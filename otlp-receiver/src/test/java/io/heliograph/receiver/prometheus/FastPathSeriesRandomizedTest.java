@@ -76,10 +76,7 @@ final class FastPathSeriesRandomizedTest {
     HaTracker.Config config =
         new HaTracker.Config("container", List.of(), Duration.ofSeconds(15), 1 << 20, 1 << 20);
     return new ElectedReplicas(
-        new HaTracker(config, servers, false),
-        "default",
-        ServiceScope.ALL,
-        100);
+        new HaTracker(config, servers, false), "default", ServiceScope.ALL, 100);
   }
 
   private static V1LabelReader plain() {

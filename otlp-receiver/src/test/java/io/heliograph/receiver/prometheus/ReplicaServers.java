@@ -44,10 +44,9 @@ final class ReplicaServers implements Elections {
   final Map<String, Election> elections = new HashMap<>();
   final List<Stored> stored = new ArrayList<>();
   final List<LostSamples> reported = new ArrayList<>();
-  
+
   /** Applies to the servers that are added afterwards. */
   boolean hasPeers = true;
-
 
   private final List<HaTracker> servers = new ArrayList<>();
 

@@ -219,8 +219,7 @@ public final class QueryService implements AutoCloseable {
                 server.alerts(),
                 Streams.concat(
                         shard.features.stream().map(it -> it.documents().apply(context)),
-                        Stream.<DocumentCheck>of(
-new TeamChanges(stores.documents())::warn))
+                        Stream.<DocumentCheck>of(new TeamChanges(stores.documents())::warn))
                     .toList()),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),

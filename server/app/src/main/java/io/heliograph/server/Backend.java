@@ -1,12 +1,10 @@
 package io.heliograph.server;
 
-import com.google.common.base.Suppliers;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.upgrade.UpgradeGate;
-import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ServerDetails;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
@@ -29,7 +27,6 @@ import io.heliograph.server.mode.VersionCheck;
 import io.heliograph.server.shard.LocalMetricStore;
 import io.heliograph.server.shard.Sharding;
 import io.heliograph.server.shard.VersionRise;
-import io.heliograph.server.spanmetrics.SpanMetricsBackfill;
 import io.heliograph.server.storage.CapacityAnnouncer;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
@@ -130,9 +127,6 @@ record Backend(
     Mode mode = Mode.open(settings, directory, environment, source, open);
     Storage storage = mode.storage();
     host.start(storage);
-    if (!storage.metrics().spanTenants().isEmpty()) {
-      SpanMetricsBackfill.none(directory.root());
-    }
     IngestLog log = storage.ingestLog();
     Optional<Archiving> archiving =
         source.map(found -> Archiving.prepare(settings, found, mode, clock.instant()));
@@ -141,7 +135,8 @@ record Backend(
             SelfTelemetry.start(
                 log, clock, Version.TEXT, settings.enabled(ConfigKey.SELF_TELEMETRY)));
     Mode.Running running =
-        mode.follow(consumers.apply(Storage.consumersOf(role, storage.consumers())), clusterVersion, open);
+        mode.follow(
+            consumers.apply(Storage.consumersOf(role, storage.consumers())), clusterVersion, open);
     host.follow(running::peerClocks);
     storage.metrics().admitWhen(running.upgradeGate()::isOpen);
     FileWatch files = open.add(FileWatch.start(directory, storage, running.agents(), clock));
@@ -173,10 +168,7 @@ record Backend(
     }
     LoggedDocuments documents =
         new LoggedDocuments(
-            log,
-            storage.documents(),
-            clock,
-            settings.duration(ConfigKey.STRONG_READ_TIMEOUT));
+            log, storage.documents(), clock, settings.duration(ConfigKey.STRONG_READ_TIMEOUT));
     Backend backend =
         new Backend(
             clock,
@@ -214,7 +206,8 @@ record Backend(
         () -> storage.guard().drops().problem(storage.guard().trustedUnixNanos()));
     archive.ifPresent(report -> {
       report.register(backend.meter());
-      backend.problems.add(OutageNotice.Kind.BACKUP_STALE, () -> report.staleness(running.upgradeGate()));
+      backend.problems.add(
+          OutageNotice.Kind.BACKUP_STALE, () -> report.staleness(running.upgradeGate()));
       backend.problems.add(OutageNotice.Kind.BACKUP_FOREIGN_WRITER, report::foreignWriter);
     });
     sharding.ifPresent(present -> present.register(backend.meter()));
@@ -232,9 +225,6 @@ record Backend(
     open.add(TimeFrames.start(log, clock, clock::nanoTime, storage.guard()::logRejects));
     open.add(RollupUpdates.start(storage.pageStores(), clock));
     open.add(ThinningThread.start(storage.traces(), storage.logs(), clock));
-    if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
-      open.add(SpanMetricsBackfill.open(storage.traces(), log, storage.root(), clock));
-    }
   }
 
   /** The log that this server's stores consume. */

@@ -12,7 +12,6 @@ import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.cluster.Lease;
-import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.DocumentLoss;
 import io.heliograph.gateway.Gateway;
 import io.heliograph.incidents.work.IncidentApi;
@@ -48,7 +47,6 @@ import io.heliograph.server.ingest.IngestPolicySettings;
 import io.heliograph.server.ingest.SampleAnnouncer;
 import io.heliograph.server.ingest.StoredElections;
 import io.heliograph.server.ingest.TenantIngestUsage;
-import io.heliograph.server.mode.Mode;
 import io.heliograph.server.retention.RetentionTasks;
 import io.heliograph.server.retention.RulePeriodsFeed;
 import io.heliograph.server.retention.ServerRetention;
@@ -351,8 +349,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             status,
             alerting.documents(),
             secrets,
-            new LoggedChanges(
-                backend.ingestLog(), storage, backend.clock(), backend.upgradeGate()),
+            new LoggedChanges(backend.ingestLog(), storage, backend.clock(), backend.upgradeGate()),
             alerting.tester(),
             alerting.detectionQueries(),
             ingest.ledger(),
@@ -446,10 +443,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     SeriesMetrics.register(backend.meter(), backend.storage().metrics());
     LoggedChanges deletions =
         new LoggedChanges(
-            backend.ingestLog(),
-            backend.storage(),
-            backend.clock(),
-            backend.upgradeGate());
+            backend.ingestLog(), backend.storage(), backend.clock(), backend.upgradeGate());
     Shards shards = shards(settings, backend, status, open);
     ServerRetention retention = retention(settings, backend, access);
     open.add(RulePeriodsFeed.start(backend.ingestLog(), retention));

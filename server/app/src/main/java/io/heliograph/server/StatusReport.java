@@ -246,7 +246,8 @@ final class StatusReport implements ServerStatus, Readiness {
     LogStatistics log = publishedLog.get();
     GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
     mode.cluster().ifPresent(status::setCluster);
-    versionRise.ifPresent(rise -> status.getClusterBuilder().addAllOlderServers(rise.olderServers()));
+    versionRise.ifPresent(
+        rise -> status.getClusterBuilder().addAllOlderServers(rise.olderServers()));
     archive.ifPresent(report -> status.setArchive(report.of(tenant)));
     return status
         .setVersion(Version.TEXT)

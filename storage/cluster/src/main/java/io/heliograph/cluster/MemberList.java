@@ -42,7 +42,8 @@ public final class MemberList implements AutoCloseable {
    * @param nanoTime monotonic clock
    * @throws StorageException if the file can't be read
    */
-  public static MemberList follow(IngestLog log, Path file, StoredVersion version, LongSupplier nanoTime) {
+  public static MemberList follow(
+      IngestLog log, Path file, StoredVersion version, LongSupplier nanoTime) {
     HeartbeatConsumer consumer = new HeartbeatConsumer(file, version, log, nanoTime);
     return new MemberList(
         log,

@@ -74,7 +74,8 @@ class FencingTest {
   }
 
   private void apply(HeartbeatConsumer consumer, Heartbeat beat, long offset) {
-    consumer.apply(beat.toFrame(ClusterVersion.PREVIOUS, clock.instant()), new LogPosition(0, offset));
+    consumer.apply(
+        beat.toFrame(ClusterVersion.PREVIOUS, clock.instant()), new LogPosition(0, offset));
   }
 
   @Test
@@ -147,7 +148,8 @@ class FencingTest {
   @Test
   void epochs_areCheckpointedEveryTenSeconds_andSurviveARestart() {
     clock.advance(Duration.ofHours(1));
-    HeartbeatConsumer consumer = new HeartbeatConsumer(roster, TestServer.version(roster), log, clock::nanoTime);
+    HeartbeatConsumer consumer =
+        new HeartbeatConsumer(roster, TestServer.version(roster), log, clock::nanoTime);
     apply(consumer, beat("a", LeaseRequest.CLAIM, 10), 10);
     apply(consumer, beat("b", LeaseRequest.CLAIM, 20), 20);
 
@@ -157,7 +159,8 @@ class FencingTest {
     clock.advance(Duration.ofNanos(1));
     consumer.tick(0, 21);
 
-    HeartbeatConsumer restarted = new HeartbeatConsumer(roster, TestServer.version(roster), log, clock::nanoTime);
+    HeartbeatConsumer restarted =
+        new HeartbeatConsumer(roster, TestServer.version(roster), log, clock::nanoTime);
     assertThat(restarted.checkpointedOffset(0)).isEqualTo(21);
     assertThat(restarted.passedOffset(0)).isEqualTo(21);
     assertThat(restarted.history().lease()).isEqualTo(consumer.history().lease());
@@ -169,7 +172,8 @@ class FencingTest {
   void roster_isWrittenOnClose_andItsCorruptionIsFound() throws Exception {
     server.membership.beat();
     Path file = roster.resolveSibling("second");
-    try (MemberList members = MemberList.follow(log, file, TestServer.version(file), clock::nanoTime)) {
+    try (MemberList members =
+        MemberList.follow(log, file, TestServer.version(file), clock::nanoTime)) {
       assertThat(members.awaitApplied(1, TestServer.TIMEOUT)).isTrue();
     }
     MemberList.verify(file);

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatTest {
@@ -100,7 +99,8 @@ class HeartbeatTest {
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes = Arrays.copyOf(payload(beat), 1 + random.nextInt(payload(beat).length));
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-      IngestFrame frame = beat.toFrame(ClusterVersion.CURRENT, Instant.EPOCH).withPayload(bytes, 0, bytes.length);
+      IngestFrame frame =
+          beat.toFrame(ClusterVersion.CURRENT, Instant.EPOCH).withPayload(bytes, 0, bytes.length);
       outcomes.add(Heartbeat.of(frame).isPresent());
       var _ = FencedFrame.of(frame);
     }

@@ -43,7 +43,9 @@ final class TestServer implements LocalStores, AutoCloseable {
 
   TestServer(String name, IngestLog log, Path directory, VirtualClock clock) {
     this.log = log;
-    this.members = MemberList.follow(log, directory.resolve(name), version(directory.resolve(name)), clock::nanoTime);
+    this.members =
+        MemberList.follow(
+            log, directory.resolve(name), version(directory.resolve(name)), clock::nanoTime);
     this.membership =
         new Membership(
             members, this, new Membership.Options("1", 0, LAG_MAX, clock, clock::nanoTime));

@@ -45,7 +45,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real servers beside the heartbeats of other releases. {@link RollingUpgradeIT} runs a release. */
+/**
+ * Real servers beside the heartbeats of other releases. {@link RollingUpgradeIT} runs a release.
+ */
 @Timeout(300)
 class ClusterVersionIT {
 

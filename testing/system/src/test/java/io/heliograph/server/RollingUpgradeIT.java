@@ -114,7 +114,8 @@ class RollingUpgradeIT {
     settings.put("object-store.snapshot-interval", "20s");
     // With the default, a root cause that takes 4 s reduces its sample, and adds a warning.
     settings.put("query.timeout", "10m");
-    settings.put("rules.tenant-files", "load=" + Files.writeString(directory.resolve("r.yml"), RULES));
+    settings.put(
+        "rules.tenant-files", "load=" + Files.writeString(directory.resolve("r.yml"), RULES));
     settings.put("alerts.webhooks", startWebhook());
     for (String replica : List.of("a", "b")) {
       fronts.add(startReleased(cluster.settings("0-" + replica, 0, settings)));
@@ -243,7 +244,9 @@ class RollingUpgradeIT {
     moveAway(server, "refused");
     Files.move(oldData, server.dataDirectory());
     server.start(NO_METADATA);
-    await().atMost(TIMEOUT).until(server::output, log -> log.contains(NEWER) && log.contains(" ready "));
+    await()
+        .atMost(TIMEOUT)
+        .until(server::output, log -> log.contains(NEWER) && log.contains(" ready "));
     try (ServerClient client = server.client()) {
       softly.assertThat(client.get("/readyz/queries").statusCode()).isEqualTo(503);
     }

@@ -6,7 +6,6 @@ import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
-import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.HiddenServices;
 import java.util.List;

@@ -3,13 +3,11 @@ package io.heliograph.query.team;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
-import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.testkit.AllocatedBytes;
 import java.io.IOException;
 import java.nio.file.Files;

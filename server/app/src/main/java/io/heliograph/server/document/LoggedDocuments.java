@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 
 /** Writes document changes through the ingest log. Thread-safe. */
 public final class LoggedDocuments implements DocumentChanges {
@@ -33,16 +32,9 @@ public final class LoggedDocuments implements DocumentChanges {
    * @param timeout how long to wait for the store to apply a change that is in the log
    */
   public LoggedDocuments(
-      IngestLog log,
-      DocumentStore documents,
-      InstantSource clock,
-      Duration timeout) {
+      IngestLog log, DocumentStore documents, InstantSource clock, Duration timeout) {
     this(
-        log,
-        documents,
-        clock,
-        timeout,
-        new DocumentMemory(documents, StateMemory.OF_THIS_PROCESS));
+        log, documents, clock, timeout, new DocumentMemory(documents, StateMemory.OF_THIS_PROCESS));
   }
 
   private LoggedDocuments(

@@ -8,7 +8,6 @@ import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
-import io.heliograph.cluster.Membership;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;

@@ -2,13 +2,10 @@ package io.heliograph.server.shard;
 
 import io.heliograph.base.shard.Shard;
 import io.heliograph.cluster.Member;
-import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.Peers;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.kafkalog.TopicException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

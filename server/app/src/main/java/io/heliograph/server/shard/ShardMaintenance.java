@@ -42,9 +42,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lease holder's periodic work in a cluster with shards: it keeps the addresses in the map
- * current, sends the cluster version and the periods of retention rules to the shards, removes expired periods and shards
- * from the map, and divides the tenants' series and size limits among the shards. With shards or
- * receivers, it also updates the {@link ClusterTenants}.
+ * current, sends the cluster version and the periods of retention rules to the shards, removes
+ * expired periods and shards from the map, and divides the tenants' series and size limits among
+ * the shards. With shards or receivers, it also updates the {@link ClusterTenants}.
  *
  * <p>While a shard is unavailable, the last allowances stay in force. Thread-safe.
  */

@@ -36,9 +36,7 @@ public final class LaneAnnouncer implements AutoCloseable {
    * @param rules the current rule of each store
    * @param areStoresBehind whether the stores still have a backlog from before the start
    */
-  public record Inputs(
-      Supplier<Collection<LaneRule>> rules,
-      BooleanSupplier areStoresBehind) {}
+  public record Inputs(Supplier<Collection<LaneRule>> rules, BooleanSupplier areStoresBehind) {}
 
   private final LaneSetting setting;
   private final Consumer<LaneRule> writer;

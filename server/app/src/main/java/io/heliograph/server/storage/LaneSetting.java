@@ -61,11 +61,9 @@ public final class LaneSetting {
    * @param stores the current rule of each store
    * @param areBehind whether the log has frames that the stores have not seen
    */
-  Optional<LaneRule> toAnnounce(
-      Collection<LaneRule> stores, boolean areBehind) {
+  Optional<LaneRule> toAnnounce(Collection<LaneRule> stores, boolean areBehind) {
     int highest = stores.stream().mapToInt(LaneRule::count).max().orElse(1);
-    LaneRule wanted =
-        new LaneRule(isExplicit ? count : Math.max(count, highest), busyBytes);
+    LaneRule wanted = new LaneRule(isExplicit ? count : Math.max(count, highest), busyBytes);
     boolean needsUpdate;
     if (isExplicit) {
       needsUpdate = areBehind || stores.stream().anyMatch(rule -> !rule.equals(wanted));

@@ -1,6 +1,5 @@
 package io.heliograph.server.storage;
 
-import io.grpc.Status;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.base.upgrade.UpgradeGate;
@@ -22,11 +21,9 @@ import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Writes deletions through the log, so that every replica applies them at the same position. The
@@ -43,11 +40,7 @@ public final class LoggedChanges implements RowDeletions {
   private final InstantSource clock;
   private final UpgradeGate gate;
 
-  public LoggedChanges(
-      IngestLog log,
-      Storage storage,
-      InstantSource clock,
-      UpgradeGate gate) {
+  public LoggedChanges(IngestLog log, Storage storage, InstantSource clock, UpgradeGate gate) {
     this.log = log;
     this.spans = storage.traces().consumer().deletions();
     this.logRecords = storage.logs().consumer().deletions();
