@@ -1,7 +1,9 @@
 package io.heliograph.upgrade.run;
 
+import com.google.common.collect.ImmutableList;
 import io.heliograph.upgrade.Conversion;
 import io.heliograph.upgrade.FileConversion;
+import io.heliograph.upgrade.documents.DocumentConversions;
 import io.heliograph.upgrade.storage.FrozenCopyConversion;
 import io.heliograph.upgrade.storage.InventoryConversion;
 import io.heliograph.upgrade.storage.PartitionConversion;
@@ -17,12 +19,11 @@ final class Conversions {
 
   /** For a data directory, in the order in which they run. */
   static final List<Conversion> ALL =
-      List.of(
-          new InventoryConversion(),
-          new SegmentConversion(),
-          new StoreManifestConversion(),
-          new PartitionConversion(FILES),
-          new FrozenCopyConversion(FILES));
+      ImmutableList.<Conversion>builder()
+          .add(new InventoryConversion(), new SegmentConversion(), new StoreManifestConversion())
+          .add(new PartitionConversion(FILES), new FrozenCopyConversion(FILES))
+          .addAll(DocumentConversions.ALL)
+          .build();
 
   private Conversions() {}
 }
