@@ -19,7 +19,8 @@ collector_options() {
       -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseG1GC | -XX:+UseZGC | -XX:+UseShenandoahGC) return 0 ;;
     esac
   done
-  if has_large_heap; then
+  read_heap
+  if [ "$heap_mib" -gt 2048 ]; then
     echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100 -XX:GCTimeRatio=4
     # G1 starts marking at a share of the heap's current size. If a cycle leaves the heap fuller than
     # that, the next one starts at once. Here it leaves at most 60%, and the next one starts at 70%.
@@ -28,6 +29,9 @@ collector_options() {
     case $cpus in [1-8]) echo "-XX:MaxNewSize=$((cpus * 128))m" ;; esac
   else
     echo -XX:+UseSerialGC
+    # The memory budget is 3/4 of the heap, and the old generation would get only 2/3. With more live
+    # data than that, every collection is a full one.
+    [ "$heap_mib" -lt 6 ] || echo "-XX:MaxNewSize=$((heap_mib / 6))m"
   fi
 }
 
@@ -36,8 +40,8 @@ marking_threshold_name() {
   if [ "$(java_major "$java_home")" -ge 27 ]; then echo G1IHOP; else echo InitiatingHeapOccupancyPercent; fi
 }
 
-# Whether the heap may exceed 2 GiB. A size in the user's options takes precedence over a percentage.
-has_large_heap() {
+# Sets heap_mib to the largest heap, or 0 if unknown. A size in the user's options takes precedence over a percentage.
+read_heap() {
   read_machine
   heap_size=
   heap_percent=50
@@ -48,31 +52,30 @@ has_large_heap() {
       -XX:MaxRAMPercentage=[1-9]*) heap_percent=${word#*=} ;;
     esac
   done
+  number=${heap_size%%[!0-9]*}
   case $heap_size in
-    [1-9]*[tT]) return 0 ;;
-    [1-9]*[gG]) small=2 ;;
-    [1-9]*[mM]) small=2048 ;;
-    [1-9]*[kK]) small=2097152 ;;
-    [1-9]*) small=2147483648 ;;
-    *) small=2048 heap_size=$((memory_mib * ${heap_percent%%[!0-9]*} / 100)) ;;
+    [1-9]*[tT]) heap_mib=$((number * 1048576)) ;;
+    [1-9]*[gG]) heap_mib=$((number * 1024)) ;;
+    [1-9]*[mM]) heap_mib=$number ;;
+    [1-9]*[kK]) heap_mib=$(((number + 1023) / 1024)) ;;
+    [1-9]*) heap_mib=$(((number + 1048575) / 1048576)) ;;
+    *) heap_mib=$((memory_mib * ${heap_percent%%[!0-9]*} / 100)) ;;
   esac
-  [ "${heap_size%%[!0-9]*}" -gt "$small" ]
 }
 
 # Prints the initial size of the heap.
 #
 # The serial collector enlarges the young generation only in a full collection. With the 21 MB of a
-# 64 MB heap, one query causes several pauses and its temporary objects are promoted. Without a
-# maximum it grows to half of the old generation, and all of it is resident.
+# 64 MB heap, one query causes several pauses and its temporary objects are promoted.
 initial_heap_options() {
   for word in $(user_options); do
     case $word in
       -Xm* | -XX:*HeapSize* | -XX:*New* | -XX:*RAM* | -XX:+Use*GC) echo -Xms64m && return 0 ;;
     esac
   done
-  read_machine
-  if [ "$memory_mib" -ge 3072 ] && ! has_large_heap; then
-    echo -Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m
+  read_heap
+  if [ "$memory_mib" -ge 3072 ] && [ "$heap_mib" -le 2048 ]; then
+    echo -Xms96m -XX:NewSize=64m
   else
     echo -Xms64m
   fi

@@ -68,10 +68,11 @@ final class ExtremeTrial implements AutoCloseable {
 
   private static final Pattern RECORD_ID = Pattern.compile("\"id\":\"([^\"]+)\"");
 
-  /** The launcher's JVM exits without memory. A crash also reports the thread's stack. */
+  /** As the launcher's, but a JVM without memory crashes, which reports the thread's stack. */
   private static final List<String> OPTIONS =
       List.of(
           "-Xmx" + ExtremeShapes.HEAP_MIB + "m",
+          "-XX:MaxNewSize=" + ExtremeShapes.HEAP_MIB / 6 + "m",
           "-XX:ActiveProcessorCount=2",
           "-XX:+CrashOnOutOfMemoryError",
           "-XX:-CreateCoredumpOnCrash",
@@ -257,7 +258,7 @@ final class ExtremeTrial implements AutoCloseable {
       for (String path : List.of("services", "logs", "metrics", profile())) {
         await("a strong read of " + path)
             .pollInSameThread()
-            .ignoreException(IOException.class)
+            .ignoreExceptionsInstanceOf(IOException.class)
             .atMost(Duration.ofMinutes(5))
             .until(() -> {
               raw.requireAlive();
