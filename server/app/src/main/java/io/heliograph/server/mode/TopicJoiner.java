@@ -13,7 +13,6 @@ import io.heliograph.kafkalog.TopicProbe;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
-import io.heliograph.server.spanmetrics.SpanMetricsBackfill;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
@@ -83,7 +82,6 @@ final class TopicJoiner {
       boolean hasHistory = true;
       if (DataSnapshots.isEmpty(directory.root())) {
         hasHistory = fill();
-        SpanMetricsBackfill.none(directory.root());
       } else if (hasLocalLog()) {
         drainLocalLog();
       } else {

@@ -31,17 +31,14 @@ public final class DataSnapshots {
   static final String DOCUMENTS = "documents";
 
   static final String SIZE_DROPS = "size-drops";
-  private static final String SPAN_HISTORY = "span-history";
   public static final String INGEST_LOG = "ingest-log";
+
+  /** No longer written, but the snapshot of a replica that is not yet upgraded has it. */
+  private static final String SPAN_HISTORY = "span-history";
 
   /** Files that are replaced atomically. They are linked after the stores, so are never older. */
   private static final List<String> PUBLISHED =
-      List.of(
-          DataDirectory.SET_ASIDE,
-          DataDirectory.DETECTION,
-          SPAN_HISTORY,
-          SIZE_DROPS,
-          DataDirectory.CLUSTER);
+      List.of(DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SIZE_DROPS, DataDirectory.CLUSTER);
 
   private static final SnapshotFetcher.Content CONTENT =
       new SnapshotFetcher.Content(

@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import io.heliograph.archive.layout.ArchiveLink;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.cluster.MemberList;
+import io.heliograph.cluster.StoredVersion;
 import io.heliograph.documentstore.DocumentVerifier;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
@@ -69,6 +70,7 @@ public final class DirectoryVerifier {
     DeadLetterDirectory.verify(directory.setAside(), corruption, corruption);
     verify(directory.bookmark(), KafkaIngestLog::verify, corruption);
     verify(directory.members(), MemberList::verify, corruption);
+    verify(directory.cluster(), files -> StoredVersion.open(files, 0), corruption);
     verify(root, ArchiveLink::read, corruption);
     String units = verifyStores(root, corruption);
     long documents = DocumentVerifier.verify(directory.documents(), corruption);

@@ -128,7 +128,7 @@ class SnapshotUnderIngestTest {
   void only_listed_files_are_copied() throws Exception {
     Path root = disk.path("/origin");
     Origin origin = origin(root, Runnable::run, thread());
-    List<String> wanted = List.of("cluster/state", "detection/kept.detector", "span-history");
+    List<String> wanted = List.of("cluster/state", "detection/kept.detector", "size-drops");
     for (String name : wanted) {
       write(root.resolve(name));
       write(root.resolve(name + ".tmp"));
