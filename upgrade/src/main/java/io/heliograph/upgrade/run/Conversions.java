@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.heliograph.upgrade.Conversion;
 import io.heliograph.upgrade.FileConversion;
 import io.heliograph.upgrade.documents.DocumentConversions;
+import io.heliograph.upgrade.metrics.MetricConversions;
 import io.heliograph.upgrade.storage.FrozenCopyConversion;
 import io.heliograph.upgrade.storage.InventoryConversion;
 import io.heliograph.upgrade.storage.PartitionConversion;
@@ -15,13 +16,14 @@ import java.util.List;
 final class Conversions {
 
   /** For files that may be in the object store: metric blocks, and frozen rollups. */
-  static final List<FileConversion> FILES = List.of();
+  static final List<FileConversion> FILES = MetricConversions.FILES;
 
   /** For a data directory, in the order in which they run. */
   static final List<Conversion> ALL =
       ImmutableList.<Conversion>builder()
           .add(new InventoryConversion(), new SegmentConversion(), new StoreManifestConversion())
           .add(new PartitionConversion(FILES), new FrozenCopyConversion(FILES))
+          .addAll(MetricConversions.ALL)
           .addAll(DocumentConversions.ALL)
           .build();
 
