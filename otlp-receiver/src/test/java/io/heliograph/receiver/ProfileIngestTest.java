@@ -14,8 +14,8 @@ import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.profilestore.request.Profile;
-import io.heliograph.profilestore.request.RequestDecoder;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.receiver.ingest.RateLimit;
@@ -65,7 +65,7 @@ final class ProfileIngestTest {
       for (Profile profile :
           RequestDecoder.decode(frame.payload(), frame.payloadOffset(), frame.payloadLength())) {
         String service =
-            Resource.parseFrom(profile.origin().resource().toArray()).getAttributesList().stream()
+            Resource.parseFrom(profile.origin().resource().unsafeArray()).getAttributesList().stream()
                 .filter(attribute -> attribute.getKey().equals("service.name"))
                 .findFirst()
                 .orElseThrow()

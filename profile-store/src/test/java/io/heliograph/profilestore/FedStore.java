@@ -11,16 +11,16 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.profilestore.page.LoggedProfile;
 import io.heliograph.profilestore.page.ProfilePage;
-import io.heliograph.profilestore.request.Origin;
-import io.heliograph.profilestore.request.Profile;
-import io.heliograph.profilestore.request.ProfileType;
-import io.heliograph.profilestore.request.RequestEncoder;
-import io.heliograph.profilestore.request.Sample;
+import io.heliograph.base.profile.Origin;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.ProfileType;
+import io.heliograph.base.profile.RequestEncoder;
+import io.heliograph.base.profile.Sample;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.page.Bytes;
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.VirtualClock;
 import io.opentelemetry.proto.common.v1.KeyValueList;
@@ -81,7 +81,7 @@ final class FedStore implements AutoCloseable {
   }
 
   /** An OTLP list of attributes, which is also a resource. */
-  static Bytes attributes(String... keysAndValues) {
+  static Encoded attributes(String... keysAndValues) {
     KeyValueList.Builder list = KeyValueList.newBuilder();
     for (int i = 0; i < keysAndValues.length; i += 2) {
       list.addValuesBuilder()
@@ -89,13 +89,13 @@ final class FedStore implements AutoCloseable {
           .getValueBuilder()
           .setStringValue(keysAndValues[i + 1]);
     }
-    return Bytes.copyOf(list.build().toByteArray());
+    return Encoded.copyOf(list.build().toByteArray());
   }
 
   /** A profile of 10 s that starts now. */
   Profile cpu(String service, String pod, List<Sample> samples) {
     Origin origin =
-        new Origin(attributes("service.name", service, "k8s.pod.name", pod), Bytes.EMPTY);
+        new Origin(attributes("service.name", service, "k8s.pod.name", pod), Encoded.EMPTY);
     return new Profile(origin, CPU, clock.unixNanos(), 10_000_000_000L, 10_000_000, samples);
   }
 

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.profilestore.input.ProfileInputs;
+import io.heliograph.receiver.profile.ProfileInputs;
 import io.heliograph.receiver.ingest.DroppedItems;
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.RequestBuffer;

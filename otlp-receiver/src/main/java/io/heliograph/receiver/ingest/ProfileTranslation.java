@@ -1,11 +1,11 @@
 package io.heliograph.receiver.ingest;
 
-import io.heliograph.profilestore.input.ProfileInputs;
-import io.heliograph.profilestore.request.Profile;
-import io.heliograph.profilestore.request.RequestDecoder;
-import io.heliograph.profilestore.request.RequestEncoder;
-import io.heliograph.profilestore.wire.Budget;
-import io.heliograph.profilestore.wire.ProfileException;
+import io.heliograph.receiver.profile.ProfileInputs;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.RequestDecoder;
+import io.heliograph.base.profile.RequestEncoder;
+import io.heliograph.base.profile.wire.Budget;
+import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.profilestore.wire.ProfileException;
+import io.heliograph.base.profile.wire.ProfileException;
 import java.util.ArrayList;
 import java.util.List;
 

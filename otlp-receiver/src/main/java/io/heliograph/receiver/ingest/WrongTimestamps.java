@@ -1,6 +1,6 @@
 package io.heliograph.receiver.ingest;
 
-import io.heliograph.profilestore.request.RequestOutline;
+import io.heliograph.base.profile.RequestOutline;
 import io.heliograph.wire.WrongTimeUnit;
 import io.heliograph.wire.log.LogVisitor;
 import io.heliograph.wire.trace.TraceVisitor;

@@ -6,7 +6,7 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.QueryParams;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.server.HttpService;
-import io.heliograph.profilestore.input.ProfileInputs;
+import io.heliograph.receiver.profile.ProfileInputs;
 import io.heliograph.receiver.http.BodyEncoding;
 import io.heliograph.receiver.http.HttpExport;
 import io.heliograph.receiver.ingest.Ingestion;

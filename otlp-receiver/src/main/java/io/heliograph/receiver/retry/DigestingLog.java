@@ -5,7 +5,7 @@ import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.retry.RequestDigests;
-import io.heliograph.profilestore.request.RequestOutline;
+import io.heliograph.base.profile.RequestOutline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,13 +1,13 @@
 package io.heliograph.profilestore.page;
 
-import io.heliograph.profilestore.request.Frame;
-import io.heliograph.profilestore.request.Origin;
-import io.heliograph.profilestore.request.Profile;
-import io.heliograph.profilestore.request.ProfileType;
-import io.heliograph.profilestore.request.Sample;
-import io.heliograph.profilestore.request.Stack;
+import io.heliograph.base.profile.Frame;
+import io.heliograph.base.profile.Origin;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.ProfileType;
+import io.heliograph.base.profile.Sample;
+import io.heliograph.base.profile.Stack;
 import io.heliograph.storage.attribute.DistinctKeys;
-import io.heliograph.storage.page.Bytes;
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class ProfileInterner {
   private final StackTable stacks = new StackTable();
   private final Map<Frame, Frame> frames = new HashMap<>();
   private final Map<String, String> texts = new HashMap<>();
-  private final Map<Bytes, Bytes> messages = new HashMap<>();
+  private final Map<Encoded, Encoded> messages = new HashMap<>();
 
   /** The interned forms of the stacks and frames of the current request or page. */
   private IdentityHashMap<Stack, Stack> knownStacks = new IdentityHashMap<>();
@@ -110,9 +110,9 @@ final class ProfileInterner {
   }
 
   /** A sample's attributes and a resource have their list in the same field. */
-  private Bytes attributes(Bytes sent) {
+  private Encoded attributes(Encoded sent) {
     int known = messages.size();
-    Bytes interned = message(sent);
+    Encoded interned = message(sent);
     if (messages.size() > known) {
       keys.add(
           new AttributesView().wrapValues(new Slice().wrap(sent.unsafeArray(), 0, sent.length())));
@@ -120,7 +120,7 @@ final class ProfileInterner {
     return interned;
   }
 
-  private Bytes message(Bytes sent) {
+  private Encoded message(Encoded sent) {
     return share(messages, sent, sent.length());
   }
 

@@ -1,9 +1,10 @@
 package io.heliograph.profilestore.page;
 
 import io.heliograph.base.encoding.ByteOutput;
-import io.heliograph.profilestore.request.Profile;
-import io.heliograph.profilestore.request.Sample;
-import io.heliograph.profilestore.request.Stack;
+import io.heliograph.base.profile.Encoded;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.Sample;
+import io.heliograph.base.profile.Stack;
 import io.heliograph.storage.attribute.AttributeColumnsBuilder;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.Charge;
@@ -41,7 +42,7 @@ public final class ProfilePageWriter {
   private static final PageOptions OPTIONS = new PageOptions(3);
 
   /** A snapshot without samples still counts in an average, and only a row has a resource. */
-  private static final Sample NOTHING = new Sample(Stack.EMPTY, Bytes.EMPTY, 0, 0, 0);
+  private static final Sample NOTHING = new Sample(Stack.EMPTY, Encoded.EMPTY, 0, 0, 0);
 
   private final PageBuilder page;
   private final OriginsBuilder origins;

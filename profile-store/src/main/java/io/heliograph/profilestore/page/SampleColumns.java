@@ -3,7 +3,7 @@ package io.heliograph.profilestore.page;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.origin.OriginColumns;

@@ -1,7 +1,7 @@
 package io.heliograph.profilestore.page;
 
-import io.heliograph.profilestore.request.Frame;
-import io.heliograph.profilestore.request.Stack;
+import io.heliograph.base.profile.Frame;
+import io.heliograph.base.profile.Stack;
 
 /**
  * Creates each distinct stack once. A hash map would take three objects for a stack instead of one.

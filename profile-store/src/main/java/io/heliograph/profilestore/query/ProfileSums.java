@@ -1,6 +1,6 @@
 package io.heliograph.profilestore.query;
 
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.heliograph.profilestore.MatchedSamples;
 import io.heliograph.profilestore.page.SampleColumns;
 import io.heliograph.profilestore.page.SampleColumns.Header;
 import io.heliograph.profilestore.page.SampleFields;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.SharedPageFilter;

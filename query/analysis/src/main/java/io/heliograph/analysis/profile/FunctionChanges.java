@@ -3,7 +3,7 @@ package io.heliograph.analysis.profile;
 import io.heliograph.api.v1.GetProfileResponse.Basis;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.profilestore.query.TypeScan;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.search.TimeRange;

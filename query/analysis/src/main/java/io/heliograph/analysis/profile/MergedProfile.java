@@ -11,7 +11,7 @@ import io.heliograph.profilestore.query.ProfileSums;
 import io.heliograph.profilestore.query.ProfiledProcess;
 import io.heliograph.profilestore.query.StackTree;
 import io.heliograph.profilestore.query.StepValues;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;

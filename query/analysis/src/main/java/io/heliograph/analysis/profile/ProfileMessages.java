@@ -8,7 +8,7 @@ import io.heliograph.api.v1.GetProfileResponse;
 import io.heliograph.api.v1.ProfileFunction;
 import io.heliograph.api.v1.ProfileTotals;
 import io.heliograph.profilestore.query.MergedStacks;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.Comparator;

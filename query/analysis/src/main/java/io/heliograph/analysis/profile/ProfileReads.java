@@ -7,7 +7,7 @@ import io.heliograph.profilestore.query.AttributeScan;
 import io.heliograph.profilestore.query.ProfileScan;
 import io.heliograph.profilestore.query.ProfileSums;
 import io.heliograph.profilestore.query.TypeScan;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Partials;

@@ -8,7 +8,7 @@ import io.heliograph.profilestore.query.MergedStacks;
 import io.heliograph.profilestore.query.ProfiledProcess;
 import io.heliograph.profilestore.query.ProfiledProcess.Reading;
 import io.heliograph.profilestore.query.StepValues;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import io.heliograph.analysis.profile.FunctionChanges.Change;
 import io.heliograph.api.v1.GetProfileResponse.Basis;
 import io.heliograph.profilestore.query.MergedStacks;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.filter.Filter;
 import java.math.BigDecimal;
 import java.math.MathContext;

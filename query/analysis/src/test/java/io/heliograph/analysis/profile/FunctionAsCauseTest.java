@@ -11,7 +11,7 @@ import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
-import io.heliograph.profilestore.request.ProfileType;
+import io.heliograph.base.profile.ProfileType;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.nio.file.Path;
 import java.util.List;

@@ -16,17 +16,17 @@ import io.heliograph.api.v1.ProfileSelection;
 import io.heliograph.api.v1.ProfileServiceGrpc;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.profilestore.request.Frame;
-import io.heliograph.profilestore.request.Origin;
-import io.heliograph.profilestore.request.Profile;
-import io.heliograph.profilestore.request.ProfileType;
-import io.heliograph.profilestore.request.RequestEncoder;
-import io.heliograph.profilestore.request.Sample;
-import io.heliograph.profilestore.request.Stack;
+import io.heliograph.base.profile.Frame;
+import io.heliograph.base.profile.Origin;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.ProfileType;
+import io.heliograph.base.profile.RequestEncoder;
+import io.heliograph.base.profile.Sample;
+import io.heliograph.base.profile.Stack;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
-import io.heliograph.storage.page.Bytes;
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.storage.table.LongMap;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;
@@ -107,7 +107,7 @@ final class SentProfiles implements AutoCloseable {
   }
 
   static Sample linked(String functions, long value, long spanId) {
-    return new Sample(stack(functions), Bytes.EMPTY, spanId, 0, value);
+    return new Sample(stack(functions), Encoded.EMPTY, spanId, 0, value);
   }
 
   static Sample ofThread(String thread, String functions, long value) {
@@ -116,13 +116,13 @@ final class SentProfiles implements AutoCloseable {
             .addValues(Telemetry.text("thread.name", thread))
             .build()
             .toByteArray();
-    return new Sample(stack(functions), Bytes.copyOf(attributes), 0, 0, value);
+    return new Sample(stack(functions), Encoded.copyOf(attributes), 0, 0, value);
   }
 
   static Profile profile(
       Resource process, ProfileType type, double start, double seconds, List<Sample> samples) {
     return new Profile(
-        new Origin(Bytes.copyOf(process.toByteArray()), Bytes.EMPTY),
+        new Origin(Encoded.copyOf(process.toByteArray()), Encoded.EMPTY),
         type,
         at(start),
         (long) (seconds * SECOND),
