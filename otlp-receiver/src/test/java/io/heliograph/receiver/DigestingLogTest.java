@@ -21,8 +21,7 @@ class DigestingLogTest {
   private static final long MILLI = 1_000_000;
 
   private final RecordingLog log = new RecordingLog();
-  private boolean isEnabled = true;
-  private final DigestingLog digesting = new DigestingLog(log, () -> isEnabled);
+  private final DigestingLog digesting = new DigestingLog(log);
 
   @Test
   void logRequest_thatOtherEventsCannotProduce_hasADigest() {
@@ -69,13 +68,6 @@ class DigestingLogTest {
 
     List<?> digests = log.frames().stream().map(IngestFrame::requestId).toList();
     assertThat(digests.subList(0, 2)).doesNotHaveDuplicates().isEqualTo(digests.subList(2, 4));
-  }
-
-  @Test
-  void disabled_addsNoDigest() {
-    isEnabled = false;
-
-    assertThat(hasDigest(at(SECOND + 1), at(SECOND + 2))).isFalse();
   }
 
   private boolean hasDigest(LogRecord.Builder... records) {

@@ -219,7 +219,7 @@ final class ProfileIngestTest {
       var _ = open.post(INGEST, SentProfiles.pprof("work", 7, 0), "Accept", "*/*");
       open.log
           .frames()
-          .forEach(frame -> new DigestingLog(digested, () -> true).append(frame, _ -> {}));
+          .forEach(frame -> new DigestingLog(digested).append(frame, _ -> {}));
     }
 
     List<IngestFrame> frames = digested.frames();

@@ -28,6 +28,13 @@ public final class DigestingLog extends ForwardingLog {
     this(log, frame -> isEnabled.getAsBoolean() && frame.kind().isExport() && isUnique(frame));
   }
 
+  /**
+   * @param log the delegate, which the caller closes
+   */
+  public DigestingLog(IngestLog log) {
+    this(log, frame -> frame.kind().isExport() && isUnique(frame));
+  }
+
   /** Whether another request with the same bytes can only be a retry. */
   private static boolean isUnique(IngestFrame request) {
     return switch (request.kind().signal()) {
