@@ -61,7 +61,6 @@ function PageQuality({ problem, ...details }: Omit<StatusBarProps, "children" | 
     isTruncated ? "Partial" : problem,
     failures.length > 0 && "A request failed",
     isCancelled && "Cancelled",
-    statistics.some((one) => one.sampling === "unsupported") && "Not weighted",
   ].filter(Boolean);
   const settled =
     statistics.length > 0

@@ -18,7 +18,6 @@ export interface StatusDetailsProps {
 export default function StatusDetails({ percentileError, notes, cost }: StatusDetailsProps) {
   const { statistics, failures, isCancelled, isLoading } = usePageStatus();
   const { isTruncated, isEstimate } = coverageOf(statistics);
-  const has = (status: Statistics["sampling"]) => statistics.some((one) => one.sampling === status);
   const isComplete = !isTruncated && !isEstimate && !isCancelled && failures.length === 0;
   const spent = cost || costText(statistics);
   const paragraphs = [
@@ -28,10 +27,8 @@ export default function StatusDetails({ percentileError, notes, cost }: StatusDe
     isTruncated &&
       "Some data was not read. Counts are lower bounds (≥), and ratios and percentiles (*) describe only the data that was read.",
     isEstimate && "Figures with ≈ are estimated from a sample.",
-    has("unsupported")
-      ? "Sampled spans count once, until all shards are upgraded."
-      : has("weighted") &&
-        "A sampled span counts for all that it represents, and a batch for its messages. Lists and facets count stored spans.",
+    statistics.some((one) => one.sampling === "weighted") &&
+      "A sampled span counts for all that it represents, and a batch for its messages. Lists and facets count stored spans.",
     percentileError !== undefined && `${accuracyText(percentileError, isEstimate)}.`,
   ].filter((one) => typeof one === "string");
   return (

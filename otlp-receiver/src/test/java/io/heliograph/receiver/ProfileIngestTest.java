@@ -10,12 +10,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.base.profile.Profile;
-import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.receiver.ingest.RateLimit;
@@ -65,7 +65,9 @@ final class ProfileIngestTest {
       for (Profile profile :
           RequestDecoder.decode(frame.payload(), frame.payloadOffset(), frame.payloadLength())) {
         String service =
-            Resource.parseFrom(profile.origin().resource().unsafeArray()).getAttributesList().stream()
+            Resource.parseFrom(profile.origin().resource().unsafeArray())
+                .getAttributesList()
+                .stream()
                 .filter(attribute -> attribute.getKey().equals("service.name"))
                 .findFirst()
                 .orElseThrow()
@@ -217,9 +219,7 @@ final class ProfileIngestTest {
                 "multipart/form-data; boundary=" + boundary);
       }
       var _ = open.post(INGEST, SentProfiles.pprof("work", 7, 0), "Accept", "*/*");
-      open.log
-          .frames()
-          .forEach(frame -> new DigestingLog(digested).append(frame, _ -> {}));
+      open.log.frames().forEach(frame -> new DigestingLog(digested).append(frame, _ -> {}));
     }
 
     List<IngestFrame> frames = digested.frames();

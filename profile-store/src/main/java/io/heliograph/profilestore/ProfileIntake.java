@@ -1,14 +1,14 @@
 package io.heliograph.profilestore;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.profile.Profile;
+import io.heliograph.base.profile.RequestDecoder;
+import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.profilestore.page.LoggedProfile;
 import io.heliograph.profilestore.page.OpenProfiles;
-import io.heliograph.base.profile.Profile;
-import io.heliograph.base.profile.RequestDecoder;
-import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.TextRules;
@@ -36,7 +36,7 @@ record ProfileIntake(ProfileStoreConfig config) implements PageStoreConsumer.Int
     return false;
   }
 
-  /** Releases without profiles reject a snapshot that has their directory. */
+  /** A snapshot omits the store until it has data. */
   @Override
   public boolean isOptional() {
     return true;

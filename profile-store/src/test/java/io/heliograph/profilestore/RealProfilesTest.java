@@ -2,13 +2,13 @@ package io.heliograph.profilestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.receiver.profile.ProfileInputs;
-import io.heliograph.profilestore.page.SampleFields;
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.Sample;
 import io.heliograph.base.profile.Stack;
+import io.heliograph.profilestore.page.SampleFields;
+import io.heliograph.receiver.profile.ProfileInputs;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
-import io.heliograph.base.profile.Encoded;
 import io.heliograph.testkit.ThirdPartyData;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;

@@ -84,11 +84,8 @@ final class Extensions {
                   .flatMap(shard -> shard.value().tenantsWithoutExpiry().stream())
                   .filter(seen::add)
                   .forEachOrdered(remaining::add);
-              if (states.shards().stream()
-                  .allMatch(shard -> shard.value().olderServers().isEmpty())) {
-                TenantRules rules = documents.read(call.tenant());
-                states.shards().forEach(shard -> update(call, rules, shard, isRepeated));
-              }
+              TenantRules rules = documents.read(call.tenant());
+              states.shards().forEach(shard -> update(call, rules, shard, isRepeated));
             }
           });
     }

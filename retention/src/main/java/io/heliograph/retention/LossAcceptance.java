@@ -137,9 +137,9 @@ final class LossAcceptance {
               new CallShards(CallShards.Policy.PARTIAL));
       return context
           .shards()
-          .allIfKnown(call, ShardRetention.EXTENDED_TENANTS, new ShardRetention.StateRequest())
+          .all(call, ShardRetention.EXTENDED_TENANTS, new ShardRetention.StateRequest())
+          .values()
           .stream()
-          .flatMap(shards -> shards.values().stream())
           .flatMap(tenants -> tenants.names().stream())
           .distinct()
           .filter(tenant -> !documents.isPlanned(tenant))

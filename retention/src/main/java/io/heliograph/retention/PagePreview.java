@@ -87,13 +87,12 @@ final class PagePreview {
         .orElseGet(() -> ofWindows(change, volume, volume.items()));
   }
 
-  /** Empty if a shard is too old for it, or takes too long. */
+  /** Empty if a shard takes too long. */
   private Optional<Preview.Effect> ofStoredSample(Change change, Volume volume) {
     Attempt attempt = new Attempt(call.budget().timeLeft().dividedBy(TIME_PARTS), false);
     try {
       return attempt
-          .run(call.budget(), () -> shards.allIfKnown(call, PageSamples.SAMPLE, change))
-          .flatMap(known -> known)
+          .run(call.budget(), () -> shards.all(call, PageSamples.SAMPLE, change))
           .map(found -> Estimator.ofStored(found.values(), volume).effect());
     } catch (StatusRuntimeException e) {
       // Any other cause than the end of the attempt fails the read of the windows too.

@@ -1,12 +1,10 @@
 package io.heliograph.retention;
 
-import io.grpc.Status;
 import io.heliograph.api.v1.PreviewRetentionRequest;
 import io.heliograph.api.v1.PreviewRetentionResponse;
 import io.heliograph.api.v1.RetentionAmount;
 import io.heliograph.api.v1.RetentionChange;
 import io.heliograph.api.v1.RetentionEffect;
-import io.heliograph.base.blocker.Blocker;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -17,7 +15,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Estimates the effect of changes of rules. Confined to the thread of its call. */
@@ -65,15 +62,13 @@ final class Preview {
   private final Shards shards;
   private final Call call;
   private final TenantRules rules;
-  private final ShardRetention.States states;
   private final Set<String> notes = new LinkedHashSet<>();
 
-  Preview(Shards shards, Call call, TenantRules rules, ShardRetention methods) {
+  Preview(Shards shards, Call call, TenantRules rules) {
     this.shards = shards;
     // Without all shards, the figures would understate a loss.
     this.call = new Call(call.scope(), call.budget());
     this.rules = rules;
-    this.states = methods.states(shards, this.call);
   }
 
   PreviewRetentionResponse of(PreviewRetentionRequest request) {
@@ -119,11 +114,6 @@ final class Preview {
   }
 
   private RetentionEffect effect(Policy before, Policy after) {
-    Optional<String> unsupported =
-        states.unsupported(before).or(() -> states.unsupported(after)).map(Blocker::message);
-    if (unsupported.isPresent()) {
-      throw Status.UNAVAILABLE.withDescription(unsupported.get()).asRuntimeException();
-    }
     long now = rules.nowUnixNanos();
     // The rate comes from data that the saved rules have not thinned yet.
     long rateNanos = Math.min((long) DAY_NANOS, before.rounded(Duration.ZERO).toNanos());

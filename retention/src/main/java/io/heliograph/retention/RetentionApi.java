@@ -65,12 +65,7 @@ public final class RetentionApi implements BindableService {
         .unary(
             RetentionServiceGrpc.getPreviewRetentionMethod(),
             (call, request) ->
-                new Preview(
-                        context.shards(),
-                        call,
-                        documents.read(call.tenant()),
-                        new ShardRetention(host))
-                    .of(request))
+                new Preview(context.shards(), call, documents.read(call.tenant())).of(request))
         .unary(RetentionServiceGrpc.getGetRetentionStatusMethod(), (call, _) -> status(call))
         .awaited(RetentionServiceGrpc.getKeepTraceMethod(), kept::keep)
         .awaited(RetentionServiceGrpc.getReleaseTraceMethod(), kept::release)

@@ -29,12 +29,7 @@ final class RetentionStatus {
                     "shard %d has other retention settings than this server"
                         .formatted(shard.shard()),
                     Remedy.ALIGN_RETENTION));
-    return Streams.concat(
-            rules.readErrors().stream(),
-            states.blockers().stream(),
-            states.unsupported(rules.inForce(RuleSignal.LOGS)).stream(),
-            states.unsupported(rules.inForce(RuleSignal.METRICS)).stream(),
-            differing)
+    return Streams.concat(rules.readErrors().stream(), states.blockers().stream(), differing)
         .toList();
   }
 

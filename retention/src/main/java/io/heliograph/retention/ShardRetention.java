@@ -1,7 +1,6 @@
 package io.heliograph.retention;
 
 import com.google.common.collect.Streams;
-import io.grpc.Status;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.metricstore.SeriesThinningStatus;
@@ -11,7 +10,6 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.SeriesThinner;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partial;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
@@ -21,9 +19,7 @@ import io.heliograph.storage.thinning.Thinning;
 import io.heliograph.storage.thinning.ThinningStatus;
 import io.heliograph.storage.thinning.TraceSet;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,12 +43,9 @@ final class ShardRetention {
       ThinningStatus logs,
       SeriesThinningStatus metrics,
       RetentionLimits limits,
-      List<String> olderServers,
       List<String> tenantsWithoutExpiry,
       List<SizePressure.EarlyThinning> earlyThinnings,
-      List<String> warnings,
-      boolean doAllRunLogql,
-      boolean doAllMaskSeries) {
+      List<String> warnings) {
 
     ThinningStatus pages(RuleSignal signal) {
       return signal == RuleSignal.TRACES ? traces : logs;
@@ -68,30 +61,7 @@ final class ShardRetention {
   /**
    * @param blockers why nothing may be appended
    */
-  record States(List<Partial<State>> shards, List<Blocker> blockers) {
-
-    /** Why the filters of a policy cannot be evaluated; empty if they can. */
-    Optional<Blocker> unsupported(Policy policy) {
-      boolean hasLogql =
-          policy.keeping().stream()
-              .anyMatch(rule -> rule.signal() == RuleSignal.LOGS && !rule.filter().isEmpty());
-      boolean hasScopes =
-          !policy.ages().isEmpty()
-              && policy.keeping().stream().map(Rule::filter).anyMatch(SeriesThinner::isRestricted);
-      return shards.stream()
-          .filter(shard ->
-              (hasLogql && !shard.value().doAllRunLogql)
-                  || (hasScopes && !shard.value().doAllMaskSeries))
-          .findFirst()
-          .map(shard ->
-              new Blocker(
-                  "a server of shard %d is too old for %s"
-                      .formatted(
-                          shard.shard(),
-                          hasLogql ? "the filters of log rules" : "the SLOs of teams"),
-                  Remedy.UPGRADE));
-    }
-  }
+  record States(List<Partial<State>> shards, List<Blocker> blockers) {}
 
   record Extension(RuleSignal signal, Duration period, List<Duration> ages) {}
 
@@ -163,6 +133,7 @@ final class ShardRetention {
   List<ShardMethod> methods() {
     return List.of(
         state,
+        state.forPreviousRelease(PreviousState.FORMS),
         extend,
         thinPages,
         thinSeries,
@@ -178,22 +149,12 @@ final class ShardRetention {
 
   /** Reads the state of all shards. A missing shard fails the call, or is among its warnings. */
   States states(Shards shards, Call call) {
-    Optional<Partials<State>> states = shards.allIfKnown(call, state, new StateRequest());
-    if (states.isEmpty()) {
-      return new States(List.of(), List.of(tooOld("a shard")));
-    }
-    List<Blocker> blockers = new ArrayList<>();
-    call.shards()
-        .warnings()
-        .forEach(missing -> blockers.add(new Blocker(missing.text(), Remedy.START_SHARD)));
-    for (Partial<State> shard : states.get().list()) {
-      shard.value().olderServers.forEach(name -> blockers.add(tooOld("server " + name)));
-    }
-    return new States(states.get().list(), blockers);
-  }
-
-  private static Blocker tooOld(String subject) {
-    return new Blocker(subject + " is too old for retention rules", Remedy.UPGRADE);
+    List<Partial<State>> states = shards.all(call, state, new StateRequest()).list();
+    return new States(
+        states,
+        call.shards().warnings().stream()
+            .map(missing -> new Blocker(missing.text(), Remedy.START_SHARD))
+            .toList());
   }
 
   private State state(LocalShard shard, Call call, StateRequest request) {
@@ -204,7 +165,6 @@ final class ShardRetention {
         shard.logs().thinningStatus(tenant),
         shard.metrics().thinningStatus(tenant),
         host.limits(tenant),
-        host.olderServers(),
         Stream.concat(
                 withoutExpiry(
                     shard.traces().tenants(), name -> shard.traces().thinningStatus(name)),
@@ -215,9 +175,7 @@ final class ShardRetention {
                 host.expiryPause().stream().map(Blocker::message),
                 host.pausedReplicas().stream(),
                 pressure.risks().stream().map(risk -> risk.blocker().message()))
-            .toList(),
-        host.doAllRunLogql(),
-        host.doAllMaskSeries());
+            .toList());
   }
 
   private static Tenants extendedTenants(LocalShard shard) {
@@ -241,32 +199,19 @@ final class ShardRetention {
 
   private Boolean extend(LocalShard shard, Call call, Extension request)
       throws InterruptedException {
-    requireUpgraded();
     host.extend(call.tenant(), request.signal, request.period, request.ages);
     return true;
   }
 
   private Boolean thinPages(LocalShard shard, Call call, PageDecision request)
       throws InterruptedException {
-    requireUpgraded();
     host.thin(call.tenant(), request.signal, request.decision);
     return true;
   }
 
   private Boolean thinSeries(LocalShard shard, Call call, SeriesThinning decision)
       throws InterruptedException {
-    requireUpgraded();
     host.thin(decision);
     return true;
-  }
-
-  /** An older server ignores the frames, so its data would differ from that of the others. */
-  private void requireUpgraded() {
-    List<String> older = host.olderServers();
-    if (!older.isEmpty()) {
-      throw Status.FAILED_PRECONDITION
-          .withDescription(tooOld("server " + older.getFirst()).message())
-          .asRuntimeException();
-    }
   }
 }

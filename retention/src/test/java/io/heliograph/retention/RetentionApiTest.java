@@ -250,18 +250,11 @@ class RetentionApiTest {
   }
 
   @Test
-  void oldServer_orAnotherLeader_stopsAllWrites() throws InterruptedException {
+  void anotherLeader_stopsAllWrites() throws InterruptedException {
     send();
     cluster.save("debug", "logs", DEBUG, "1d");
-    cluster.olderServers = List.of("b");
-    cluster.pass(ofDays(2));
-    assertThat(cluster.blockers())
-        .containsExactly("server b is too old for retention rules; upgrade it");
-    assertThat(cluster.planner().progress().blockedTenants()).isOne();
-
-    cluster.olderServers = List.of();
     cluster.isLeader = false;
-    cluster.pass(ofHours(1));
+    cluster.pass(ofDays(2));
     assertThat(cluster.frames).hasValue(0);
     assertThat(cluster.blockers())
         .containsExactly(
@@ -467,19 +460,7 @@ class RetentionApiTest {
   }
 
   @Test
-  void replicaThatCannotRunLogql_blocksLogFilters() throws InterruptedException {
-    send();
-    cluster.save("debug", "logs", DEBUG, "1d");
-    cluster.doAllRunLogql = false;
-    cluster.pass(ofDays(2));
-
-    assertThat(cluster.records()).hasSize(10);
-    assertThat(cluster.blockers()).singleElement().asString().contains("too old");
-    assertThatThrownBy(() -> preview("debug", "", "", "")).hasMessageContaining("too old");
-  }
-
-  @Test
-  void sloOfATeam_protectsOnlyTheSeriesOfThatTeam_onceAllReplicasCan() throws InterruptedException {
+  void sloOfATeam_protectsOnlyTheSeriesOfThatTeam() throws InterruptedException {
     Metric gauge = Telemetry.gauge("requests", Telemetry.number(1)).toBuilder().clearUnit().build();
     MetricsData.Builder sent = MetricsData.newBuilder();
     Stream.of("shop-web", "pricing")
@@ -491,16 +472,8 @@ class RetentionApiTest {
     cluster.sloSelectors = List.of("{__name__=\"requests\"}");
     cluster.save("short", "metrics", "{__name__=\"requests\"}", "1d");
 
-    cluster.doAllMaskSeries = false;
-    cluster.pass(ofDays(3));
-    assertThat(cluster.decisions).isEmpty();
-    assertThat(cluster.blockers())
-        .singleElement()
-        .asString()
-        .contains("too old for the SLOs of teams");
+    cluster.pass(ofDays(4));
 
-    cluster.doAllMaskSeries = true;
-    cluster.pass(ofDays(1));
     assertThat(
             MetricServiceGrpc.newBlockingStub(cluster.servers().front().channel())
                 .listLabelValues(ListLabelValuesRequest.newBuilder().setLabel("job").build())

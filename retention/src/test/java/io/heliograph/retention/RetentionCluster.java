@@ -69,14 +69,11 @@ final class RetentionCluster implements AutoCloseable {
   final List<RetentionPlanner.Decision> decisions = new ArrayList<>();
   final AtomicInteger frames = new AtomicInteger();
 
-  volatile List<String> olderServers = List.of();
   volatile List<String> intactReplicas = List.of();
   volatile List<String> sloSelectors = List.of();
   volatile Duration maxPeriod = Duration.ofDays(60);
   volatile boolean limitsSavedRules = true;
   volatile boolean isLeader = true;
-  volatile boolean doAllRunLogql = true;
-  volatile boolean doAllMaskSeries = true;
   volatile boolean doRewritesFail;
 
   /** The settings that the stores get at the next restart. */
@@ -440,16 +437,6 @@ final class RetentionCluster implements AutoCloseable {
     }
 
     @Override
-    public boolean doAllRunLogql() {
-      return doAllRunLogql;
-    }
-
-    @Override
-    public boolean doAllMaskSeries() {
-      return doAllMaskSeries;
-    }
-
-    @Override
     public void awaitDocuments() {}
 
     @Override
@@ -460,11 +447,6 @@ final class RetentionCluster implements AutoCloseable {
     @Override
     public long trustedUnixNanos() {
       return clock.unixNanos();
-    }
-
-    @Override
-    public List<String> olderServers() {
-      return shard == shardCount - 1 ? olderServers : List.of();
     }
 
     @Override

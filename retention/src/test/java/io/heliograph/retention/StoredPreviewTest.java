@@ -52,8 +52,6 @@ class StoredPreviewTest {
         assertThat(effect.extended().error()).isBetween(1.0, 250.0);
       }
       assertThat(preview(cluster, LOGS, ERRORS).hasWindows()).isTrue();
-      cluster.servers().startWithout(1, "retention.sample");
-      assertThat(preview(cluster, TRACES, ERRORS).hasWindows()).isTrue();
     }
   }
 

@@ -3,28 +3,18 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.base.tenant.ServiceNames;
-import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.filter.Field;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.catalogue.Listing;
-import io.heliograph.tracestore.catalogue.RedCatalogue;
-import io.heliograph.tracestore.catalogue.RedRequest;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.heliograph.tracestore.catalogue.ServiceRequests;
 import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.tracestore.red.Steps;
-import io.heliograph.tracestore.rollup.ReleasedRollups;
 import io.heliograph.wire.trace.SpanWork;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,63 +200,5 @@ class JobRunsTest {
             "worker", List.of(root(SpanKind.SPAN_KIND_SERVER, "GET /health").build())));
     rollUp();
     assertThat(rows(read(Optional.of("worker")))).containsExactly("worker 1 roots");
-  }
-
-  @Test
-  void rollupWithoutRoles_isScannedOnlyForJobs_untilItIsRebuilt() throws IOException {
-    sendTrace("job", SpanKind.SPAN_KIND_INTERNAL);
-    sendTrace("shop", SpanKind.SPAN_KIND_SERVER);
-    rollUp();
-    ReleasedRollups.downgrade(files.path("/traces"));
-    store.reopen();
-
-    assertThat(rows(read(Optional.empty()))).containsExactly("job 1 roots", "shop 1");
-    assertThat(pagesRead(read(Optional.of("shop")))).isZero();
-    store.rollUp();
-    assertThat(rows(read(Optional.empty()))).containsExactly("job 1 roots", "shop 1");
-    assertThat(pagesRead(read(Optional.empty()))).isZero();
-  }
-
-  @Test
-  void shardOfTheRelease_makesAllInternalSpansCount_andAFilteredResultIncomplete() {
-    sendTrace("job", SpanKind.SPAN_KIND_INTERNAL);
-    sendTrace("shop", SpanKind.SPAN_KIND_SERVER);
-    Filter work = Filter.equal(Field.intrinsic("name"), Value.of("work"));
-
-    Listing<ServiceRequests> all =
-        store.read(budget -> jobInMixedCluster(Optional.empty(), budget));
-    assertThat(rows(all)).containsExactly("job 6");
-    assertThat(all.outcome().warnings()).isEmpty();
-    Listing<ServiceRequests> filtered =
-        store.read(budget -> jobInMixedCluster(Optional.of(work), budget));
-    assertThat(rows(filtered)).containsExactly("job 1 roots");
-    assertThat(filtered.outcome().warnings()).singleElement().asString().contains("upgraded");
-  }
-
-  /** Reads the store as two shards, of which one has only the components of release 77075f8. */
-  private Listing<ServiceRequests> jobInMixedCluster(Optional<Filter> filter, SearchBudget budget) {
-    RedRequest released =
-        new RedRequest.ByService(
-            Optional.empty(),
-            ALL_TIME,
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Optional.empty(),
-            Set.of(),
-            false,
-            Optional.empty());
-    return new RedCatalogue(
-            request ->
-                List.of(
-                    store.store().sums(TenantScope.all(TestStore.TENANT), request, false, budget),
-                    store.store().sums(TenantScope.all(TestStore.TENANT), released, false, budget)),
-            ServiceNames.NONE,
-            ServiceScope.ALL,
-            true,
-            budget)
-        .serviceOverview(Optional.empty(), Optional.of("job"), filter, ALL_TIME)
-        .services();
   }
 }

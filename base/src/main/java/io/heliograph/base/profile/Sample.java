@@ -1,6 +1,5 @@
 package io.heliograph.base.profile;
 
-
 /**
  * An amount that was measured in one stack.
  *

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 final class RequestFormatTest {
   /** The attribute t = "w". */
-  private static final Encoded THREAD = Encoded.copyOf(HexFormat.of().parseHex("0a080a017412030a0177"));
+  private static final Encoded THREAD =
+      Encoded.copyOf(HexFormat.of().parseHex("0a080a017412030a0177"));
 
   private static final Origin ORIGIN =
       new Origin(THREAD, Encoded.copyOf(HexFormat.of().parseHex("0a0173")));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Ascii;
-import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.v1.WarningKind;
 import io.heliograph.bench.pages.Problem.Kind;
 import java.io.IOException;
@@ -110,7 +109,8 @@ record RecordedRequest(
         .path("warnings")
         .valueStream()
         .map(JsonNode::asText)
-        .filter(text -> !Set.of(harmless).contains(ReleasedWarnings.kind(text, sent)))
+        .filter(text ->
+            !Set.of(harmless).contains(sent.getOrDefault(text, WarningKind.WARNING_KIND_OTHER)))
         .findFirst();
   }
 

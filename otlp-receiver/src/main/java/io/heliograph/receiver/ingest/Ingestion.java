@@ -1,10 +1,10 @@
 package io.heliograph.receiver.ingest;
 
+import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.receiver.retry.DigestingLog;
 import io.heliograph.wire.MalformedOtlpException;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.heliograph.receiver.ingest;
 
-import io.heliograph.receiver.profile.ProfileInputs;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.profile.RequestEncoder;
 import io.heliograph.base.profile.wire.Budget;
 import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
+import io.heliograph.receiver.profile.ProfileInputs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

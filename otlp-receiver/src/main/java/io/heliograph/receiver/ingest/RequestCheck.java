@@ -1,7 +1,7 @@
 package io.heliograph.receiver.ingest;
 
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.base.profile.RequestOutline;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.wire.MalformedOtlpException;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.validation.ItemValidator;

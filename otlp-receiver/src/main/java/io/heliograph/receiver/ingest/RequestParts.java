@@ -1,11 +1,11 @@
 package io.heliograph.receiver.ingest;
 
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.base.profile.wire.ProfileException;
 import java.util.ArrayList;
 import java.util.List;
 

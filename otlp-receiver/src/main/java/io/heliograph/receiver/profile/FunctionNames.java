@@ -1,8 +1,8 @@
 package io.heliograph.receiver.profile;
 
-import io.heliograph.exceptions.Symbols;
 import io.heliograph.base.profile.wire.Budget;
 import io.heliograph.base.profile.wire.Limit;
+import io.heliograph.exceptions.Symbols;
 import java.util.regex.Pattern;
 
 /** Gives a function the same name in every process. */

@@ -1,11 +1,11 @@
 package io.heliograph.receiver.profile;
 
-import io.heliograph.receiver.profile.jfr.JfrChunk;
-import io.heliograph.receiver.profile.jfr.JfrObject;
 import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.profile.wire.ProfileException;
+import io.heliograph.receiver.profile.jfr.JfrChunk;
+import io.heliograph.receiver.profile.jfr.JfrObject;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.heliograph.receiver.profile;
 
-import io.heliograph.receiver.profile.jfr.JfrObject;
 import io.heliograph.base.profile.ProfileType;
+import io.heliograph.receiver.profile.jfr.JfrObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.heliograph.receiver.profile;
 
-import io.heliograph.receiver.profile.jfr.JfrObject;
 import io.heliograph.base.profile.Stack;
 import io.heliograph.base.profile.wire.Budget;
+import io.heliograph.receiver.profile.jfr.JfrObject;
 import java.util.IdentityHashMap;
 
 /** Translates the stack traces of one chunk. Confined to one thread. */

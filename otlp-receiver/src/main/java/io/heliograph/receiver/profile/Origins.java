@@ -1,7 +1,7 @@
 package io.heliograph.receiver.profile;
 
-import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Encoded;
+import io.heliograph.base.profile.Origin;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;

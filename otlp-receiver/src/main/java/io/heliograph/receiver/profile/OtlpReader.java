@@ -1,12 +1,12 @@
 package io.heliograph.receiver.profile;
 
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.profile.Stack;
 import io.heliograph.base.profile.wire.Message;
 import io.heliograph.base.profile.wire.ProfileException;
-import io.heliograph.base.profile.Encoded;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.heliograph.receiver.profile;
 
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.wire.Budget;
 import io.heliograph.base.profile.wire.Limit;
-import io.heliograph.base.profile.Encoded;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.KeyValue;

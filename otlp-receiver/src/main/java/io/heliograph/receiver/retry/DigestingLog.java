@@ -1,11 +1,11 @@
 package io.heliograph.receiver.retry;
 
+import io.heliograph.base.profile.RequestOutline;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.retry.RequestDigests;
-import io.heliograph.base.profile.RequestOutline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

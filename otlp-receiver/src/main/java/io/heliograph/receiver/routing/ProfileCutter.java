@@ -3,13 +3,14 @@ package io.heliograph.receiver.routing;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.heliograph.base.shard.Period;
-import io.heliograph.base.shard.ShardMap;
-import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.retry.RequestDigests;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.profile.RequestEncoder;
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.ingestlog.retry.RequestDigests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class ProfileCutter {
 
   /** The parts are not partial frames, because each has a dictionary and cannot be joined. */
   static List<RoutedFrame> cut(IngestFrame frame, ShardMap map, int bytesMax) {
-    Period period = map.profiles().at(frame.receivedUnixNanos());
+    Period period = Signal.PROFILES.route().in(map).at(frame.receivedUnixNanos());
     Map<Integer, List<Profile>> byShard =
         RequestDecoder.decode(frame.payload(), frame.payloadOffset(), frame.payloadLength())
             .stream()

@@ -1,12 +1,12 @@
 package io.heliograph.receiver.profile;
 
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.Frame;
 import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.profile.RequestEncoder;
 import io.heliograph.base.profile.Sample;
-import io.heliograph.base.profile.Encoded;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;

@@ -1,5 +1,6 @@
 package io.heliograph.profilestore.page;
 
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.Frame;
 import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Profile;
@@ -7,7 +8,6 @@ import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.profile.Sample;
 import io.heliograph.base.profile.Stack;
 import io.heliograph.storage.attribute.DistinctKeys;
-import io.heliograph.base.profile.Encoded;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.heliograph.profilestore.page;
 
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.Sample;
@@ -10,7 +11,6 @@ import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.page.BitColumn;
-import io.heliograph.base.profile.Encoded;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;

@@ -1,9 +1,9 @@
 package io.heliograph.profilestore.page;
 
 import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.origin.OriginColumns;

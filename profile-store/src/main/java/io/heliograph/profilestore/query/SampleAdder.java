@@ -1,12 +1,12 @@
 package io.heliograph.profilestore.query;
 
 import com.google.common.math.LongMath;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.profilestore.MatchedSamples;
 import io.heliograph.profilestore.page.SampleColumns;
 import io.heliograph.profilestore.page.SampleColumns.Header;
 import io.heliograph.profilestore.page.SampleFields;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.SharedPageFilter;

@@ -1,12 +1,12 @@
 package io.heliograph.profilestore.query;
 
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.profilestore.MatchedSamples;
 import io.heliograph.profilestore.ProfileStore;
 import io.heliograph.profilestore.page.SampleColumns;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;

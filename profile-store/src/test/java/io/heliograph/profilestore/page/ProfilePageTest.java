@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import io.heliograph.base.file.ReadableFile;
-import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.Frame;
 import io.heliograph.base.profile.Origin;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.profile.Sample;
 import io.heliograph.base.profile.Stack;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.index.PageSummary;
-import io.heliograph.base.profile.Encoded;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
 import io.heliograph.storage.page.PageReader;

@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class SamplingNotice {
   private SamplingNotice() {}
 
-  /** Empty unless spans were sampled, or may have been. */
+  /** Empty unless spans were sampled. */
   public static Optional<String> of(QueryStatistics statistics) {
     return switch (statistics.getSampling()) {
       case SAMPLING_STATUS_WEIGHTED ->
@@ -16,10 +16,8 @@ public final class SamplingNotice {
       case SAMPLING_STATUS_UNWEIGHTED ->
           Optional.of(
               "Spans are sampled, but each counts once. To weight a TraceQL metrics query, add the hint: with (extrapolate=true)");
-      case SAMPLING_STATUS_UNSUPPORTED ->
-          Optional.of(
-              "A shard runs an older release, so any sampled spans count once. Upgrade all servers.");
-      case SAMPLING_STATUS_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+      case SAMPLING_STATUS_UNSPECIFIED, SAMPLING_STATUS_UNSUPPORTED, UNRECOGNIZED ->
+          Optional.empty();
     };
   }
 }

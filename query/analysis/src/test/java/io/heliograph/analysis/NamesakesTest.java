@@ -402,14 +402,6 @@ class NamesakesTest {
   }
 
   @Test
-  void namesakes_count_as_one_until_all_shards_are_upgraded() {
-    cluster.stop(1);
-    cluster.startWithout(1, "traces.knownServices");
-
-    assertThat(services("", true)).contains("api 510");
-  }
-
-  @Test
   void saving_a_team_of_a_release_does_not_change_what_its_patterns_mean() {
     var key = DocumentKey.newBuilder().setKind("access-team").setName("shop");
     var documents = DocumentServiceGrpc.newBlockingStub(channel);

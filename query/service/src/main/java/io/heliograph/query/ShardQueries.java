@@ -1,8 +1,8 @@
 package io.heliograph.query;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Streams;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.query.admin.AdminApi;
@@ -146,7 +146,8 @@ public final class ShardQueries implements AutoCloseable {
   }
 
   List<ShardMethod> methods() {
-    return Streams.stream(
+    List<ShardMethod> current =
+        ImmutableList.copyOf(
             Iterables.concat(
                 admin.shardMethods(),
                 quotas.shardMethods(),
@@ -154,8 +155,8 @@ public final class ShardQueries implements AutoCloseable {
                 DataVersions.METHODS,
                 ShardWatermark.METHODS,
                 Iterables.concat(
-                    Lists.transform(features, feature -> feature.shardMethods().get()))))
-        .toList();
+                    Lists.transform(features, feature -> feature.shardMethods().get()))));
+    return Stream.concat(current.stream(), PreviousMethods.of(current)).toList();
   }
 
   /** The numbers of running, queued and rejected queries. */

@@ -138,7 +138,7 @@ class EstimateRandomizedTest {
   @BeforeEach
   void reset() {
     cluster.map(ShardMap.ofCount(2));
-    cluster.startWithout(1);
+    cluster.start(1);
     cluster.forEachServer(server -> server.nanosPerLook.set(0));
   }
 
@@ -353,17 +353,6 @@ class EstimateRandomizedTest {
         Maps.filterEntries(
             Coverage.values(response),
             point -> point.getKey().timeUnixNano() > time && point.getValue() != 0));
-  }
-
-  @Test
-  void shardOfAnOlderRelease_makesTheResultExact() {
-    cluster.startWithout(1, "traces.metricsSample");
-
-    QueryTraceMetricsResponse response = uncached(PLOT, STEP, ACCURACY_ESTIMATE);
-
-    assertThat(response.getStatistics().getComplete()).isTrue();
-    assertThat(response.getSeriesList())
-        .isEqualTo(uncached(PLOT, STEP, ACCURACY_UNSPECIFIED).getSeriesList());
   }
 
   @Test

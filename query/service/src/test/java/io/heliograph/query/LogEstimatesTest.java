@@ -13,8 +13,6 @@ import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.api.v1.GetLogHistogramRequest;
 import io.heliograph.api.v1.GetLogHistogramResponse;
-import io.heliograph.api.v1.ListLogFieldsRequest;
-import io.heliograph.api.v1.ListLogFieldsResponse;
 import io.heliograph.api.v1.LogHistogramBucket;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
@@ -345,28 +343,5 @@ class LogEstimatesTest {
     assertThat(List.of(counts.getStatistics(), series.getStatistics()))
         .allMatch(statistics ->
             statistics.hasEstimate() && statistics.getEstimate().getRepresentedItems() == 0);
-  }
-
-  /** A single server does not call itself, so it still estimates. */
-  @Test
-  void releasedShard_makesLogqlExact() {
-
-    cluster.startWithout(shards - 1, "logs.lines.estimate", "logs.keys.sampled");
-    try {
-      QueryLogsResponse found = metrics(uncached(), BY_SERVICE, 1_800, ACCURACY_ESTIMATE);
-      ListLogFieldsResponse fields =
-          logs()
-              .listLogFields(
-                  ListLogFieldsRequest.newBuilder().setAccuracy(ACCURACY_ESTIMATE).build());
-
-      assertThat(fields.getStatistics().getComplete()).isTrue();
-      assertThat(found.getStatistics().getComplete()).isEqualTo(shards > 1);
-      assertThat(
-              points(found)
-                  .equals(points(metrics(uncached(), BY_SERVICE, 1_800, ACCURACY_UNSPECIFIED))))
-          .isEqualTo(shards > 1);
-    } finally {
-      cluster.startWithout(shards - 1);
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.query;
 import io.heliograph.api.v1.RedactionCount;
 import io.heliograph.query.usage.TenantAccounts;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A server without limits that has received nothing. Immutable. */
@@ -25,7 +26,7 @@ final class NoAccounts implements TenantAccounts {
 
   @Override
   public Limits limits(String tenant) {
-    return new Limits(0, 0, 0, 0, 0, 0, 0);
+    return new Limits(0, 0, 0, Map.of());
   }
 
   @Override

@@ -57,7 +57,7 @@ class ReleasedShardEncodingsTest {
 
   @BeforeAll
   static void listMethods(@TempDir Path directory) {
-    methods = ReleasedShardProtocolTest.methods(directory);
+    methods = ShardProtocolTest.methods(directory);
   }
 
   @Test

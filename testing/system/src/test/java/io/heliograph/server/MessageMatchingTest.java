@@ -28,10 +28,10 @@ class MessageMatchingTest {
               + "(\\.text\\(\\))?\\)?\\s*"
               + "\\.(contains|includes|startsWith|endsWith|match|matches|find|lookingAt)\\(");
 
-  /** The adapter for older shards, and readers of other programs' messages. */
+  /** The reader of an older shard's rejection, and those of other programs' messages. */
   private static final Set<String> EXEMPT =
       Set.of(
-          "ReleaseErrors.java",
+          "ShardProtocol.java",
           "Events.java",
           "PrometheusHistory.java",
           "TopicException.java",

@@ -7,7 +7,6 @@ import com.google.common.collect.Sets;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
-import io.heliograph.tracestore.red.SpanRole;
 import io.heliograph.tracestore.red.Steps;
 import java.util.HashMap;
 import java.util.Map;
@@ -76,15 +75,5 @@ record OverviewReads(Source source, Supplier<Set<Bytes>> callees) {
     }
     Set<String> wanted = services.stream().map(Bytes::utf8).collect(toSet());
     return Maps.filterKeys(sums(wanted, steps, Optional.of(spanNames)), services::contains);
-  }
-
-  /** Removes the keys without a role, and returns whether there were any. */
-  static boolean removeWithoutRoles(Map<Bytes, Map<RedKey.Spans, SortedMap<Integer, Red>>> sums) {
-    boolean hasRemoved = false;
-    for (var keys : sums.values()) {
-      hasRemoved |= keys.keySet().removeIf(key -> key.role() == SpanRole.UNKNOWN);
-    }
-    sums.values().removeIf(Map::isEmpty);
-    return hasRemoved;
   }
 }

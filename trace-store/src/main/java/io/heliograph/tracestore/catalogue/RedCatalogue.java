@@ -128,13 +128,10 @@ public final class RedCatalogue {
                     new RedRequest.ByService(
                         environment,
                         ofSteps,
-                        true,
                         plain(service),
                         filter,
-                        true,
                         Optional.empty(),
                         plainNames(services),
-                        true,
                         spanNames),
                     service),
             () -> callees(environment, steps.range()));
@@ -144,13 +141,6 @@ public final class RedCatalogue {
       origins.removeIf(origin -> !wanted.contains(origin.service().utf8()));
     }
     Map<Bytes, RequestOperations> operations = reads.refine(sums, steps, service.isPresent());
-    // A shard of 77075f8 returns all spans. A scan by any other returns roles.
-    if (filter.isPresent() && OverviewReads.removeWithoutRoles(sums)) {
-      warnings.add(
-          Warning.other(
-              "the cluster is being upgraded, so the services lack the spans of some shards; repeat"
-                  + " the query later"));
-    }
     return new ServiceOverview(
         listing(ServiceOverview.services(sums, operations, origins, steps, budget::reserve)),
         ServiceOverview.environments(origins));
@@ -184,13 +174,10 @@ public final class RedCatalogue {
         new RedRequest.ByService(
             environment,
             steps,
-            true,
             plain(service),
             Optional.empty(),
-            true,
             Optional.of(batch.restrict(selection)),
             Set.of(),
-            true,
             Optional.empty());
     List<WorkSeries> all = new ArrayList<>();
     sum(request, service, batch)
@@ -312,7 +299,7 @@ public final class RedCatalogue {
    */
   public Listing<ServiceCall> serviceGraph(Optional<String> environment, TimeRange range) {
     Map<RedKey.Calls, Red> calls = new HashMap<>();
-    sum(new RedRequest.ByCall(environment, range, true))
+    sum(new RedRequest.ByCall(environment, range))
         .forEach((key, steps) -> calls.put((RedKey.Calls) key, steps.firstEntry().getValue()));
     return listing(ServiceGraph.of(calls, names, scope, budget::reserve));
   }
@@ -332,12 +319,6 @@ public final class RedCatalogue {
         dependencies.stream().map(one -> List.copyOf(ServiceCall.keys(one.measured()))).toList();
     Set<RedKey.Calls> keys = groups.stream().flatMap(List::stream).collect(Collectors.toSet());
     var sums = sum(new RedRequest.OfCalls(keys, steps, groups));
-    if (sums.containsKey(RedRequest.OfCalls.UNGROUPED)) {
-      warnings.add(
-          Warning.other(
-              "the cluster is being upgraded, so the steps of dependencies lack the calls of some"
-                  + " shards; repeat the query later"));
-    }
     return listing(
         groups.stream()
             .map(group -> sums.getOrDefault(group.getFirst(), Collections.emptySortedMap()))

@@ -109,33 +109,24 @@ public sealed interface RedRequest {
   }
 
   /**
-   * The spans by service, kind and role, with the {@link RedSums#origins} of all environments. A
-   * server of 77075f8 ignores all components after {@code steps}, and returns no roles.
+   * The spans by service, kind and role, with the {@link RedSums#origins} of all environments.
+   * Probes and polls have keys of their own.
    *
    * @param environment the deployment environment, or empty for all
-   * @param withRoles false from a server of 77075f8, which would keep only one of the keys that
-   *     differ in their role
    * @param service the service, or empty for all
    * @param filter see {@link SpanChoice#filter}
-   * @param withProbes whether probes have keys of their own; false from a server of 080d914
    * @param work if present, it groups the keys instead
-   * @param services the plain names of the wanted services, or none for all. A shard of 064b7a6
-   *     ignores them
-   * @param withEntries whether keys keep their {@link SpanEntry}, and polls have keys of their own;
-   *     false from a server of 6fe9f85. A shard of that release ignores it and the next component
+   * @param services the plain names of the wanted services, or none for all
    * @param names if present, these operations keep their names, or all if it has none. Steps of
    *     other work never do
    */
   record ByService(
       Optional<String> environment,
       Steps steps,
-      boolean withRoles,
       Optional<String> service,
       Optional<Filter> filter,
-      boolean withProbes,
       Optional<WorkSelection> work,
       Set<Bytes> services,
-      boolean withEntries,
       Optional<Set<Bytes>> names)
       implements RedRequest {
 
@@ -148,7 +139,7 @@ public sealed interface RedRequest {
     @Override
     public RedSums read(RedReads reads) {
       RedSums sums = read(reads, Set.of());
-      Set<Bytes> jobs = withRoles ? RequestRule.jobsWithoutRoles(sums.groups().keySet()) : Set.of();
+      Set<Bytes> jobs = RequestRule.jobsWithoutRoles(sums.groups().keySet());
       return jobs.isEmpty() ? sums : read(reads, jobs);
     }
 
@@ -168,7 +159,7 @@ public sealed interface RedRequest {
               reads.reserve(ORIGIN_BYTES + spans.textBytes());
             }
             return allows(environment, spans.environment())
-                ? groups.apply(withEntries ? spans : spans.withEntry(SpanEntry.BY_KIND))
+                ? groups.apply(spans)
                 : Optional.empty();
           };
       Map<RedKey, Optional<RedKey>> known = new ConcurrentHashMap<>();
@@ -193,17 +184,14 @@ public sealed interface RedRequest {
     }
 
     private RedKey group(RedKey.Spans key) {
-      SpanRole role = withRoles ? key.role() : SpanRole.UNKNOWN;
       SpanWork part = key.classify();
       boolean isApart =
-          part == SpanWork.PROBE
-              ? withProbes
-              : withEntries && key.kind() == TraceCalls.CONSUMER && part != SpanWork.MESSAGE;
+          part == SpanWork.PROBE || (key.kind() == TraceCalls.CONSUMER && part != SpanWork.MESSAGE);
       boolean isNamed =
           names.filter(some -> some.isEmpty() || some.contains(key.name())).isPresent()
               && (part != SpanWork.NONE || key.entry() != SpanEntry.BY_KIND);
       Bytes name = isNamed ? key.name() : Bytes.EMPTY;
-      return new RedKey.Spans("", key.service(), name, key.kind(), role, key.namespace())
+      return new RedKey.Spans("", key.service(), name, key.kind(), key.role(), key.namespace())
           .withWork(isApart ? part : SpanWork.NONE, false)
           .withEntry(key.entry());
     }
@@ -213,11 +201,8 @@ public sealed interface RedRequest {
    * The calls that began in a range, as a single step.
    *
    * @param environment the deployment environment, or empty for all
-   * @param withSystems false from a server of 77075f8, which would keep only one of the keys that
-   *     differ in their detail
    */
-  record ByCall(Optional<String> environment, TimeRange range, boolean withSystems)
-      implements RedRequest {
+  record ByCall(Optional<String> environment, TimeRange range) implements RedRequest {
 
     @Override
     public RedSums read(RedReads reads) {
@@ -228,7 +213,7 @@ public sealed interface RedRequest {
               key ->
                   Optional.of((RedKey.Calls) key)
                       .filter(calls -> allows(environment, calls.environment()))
-                      .map(calls -> withSystems ? calls : calls.withoutDetail()));
+                      .map(RedKey.class::cast));
       return RedSums.read(reads, query, Set.of());
     }
   }
@@ -237,12 +222,12 @@ public sealed interface RedRequest {
    * The calls with certain keys, by step.
    *
    * @param groups a partition of the keys. Each group is summed under its first key, and keys in no
-   *     group under {@link #UNGROUPED}. A server of 77075f8 ignores the groups
+   *     group under {@link #UNGROUPED}
    */
   record OfCalls(Set<RedKey.Calls> keys, Steps steps, List<List<RedKey.Calls>> groups)
       implements RedRequest {
 
-    static final RedKey UNGROUPED =
+    private static final RedKey UNGROUPED =
         new RedKey.Calls("", GraphNode.NONE, GraphNode.NONE, GraphNode.NONE, false, "");
 
     @Override

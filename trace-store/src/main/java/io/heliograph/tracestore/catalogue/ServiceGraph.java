@@ -88,7 +88,7 @@ final class ServiceGraph {
     }
   }
 
-  /** The tenant's names lack some services above their limit, and during an upgrade. */
+  /** The tenant's names lack some services above their limit. */
   private ServiceNames knownServices() {
     List<ServiceId> others =
         services.values().stream().filter(id -> names.find(id.name()).isEmpty()).toList();
@@ -125,7 +125,7 @@ final class ServiceGraph {
 
   private GraphNode database(RedKey.Calls calls) {
     GraphNode peer = calls.peer();
-    // A shard of 77075f8 reports no system, so its calls could not be divided.
+    // Calls without a system could not be divided among the others.
     Set<String> onHost = systems.getOrDefault(peer, Set.of());
     if (onHost.size() > 1 && !onHost.contains("")) {
       return peer.withSystem(DatabaseSystem.canonicalName(calls.detail()));

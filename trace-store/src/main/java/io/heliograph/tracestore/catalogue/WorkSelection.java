@@ -19,7 +19,7 @@ import java.util.function.Function;
  *
  * @param corrected span names that are neither merged nor skipped
  * @param skipped the work that need not be read, by service. The empty name stands for all services
- *     without an entry. A shard of 080d914 skips nothing, and merges all names and environments
+ *     without an entry
  */
 public record WorkSelection(Set<String> corrected, Map<String, Set<SpanWork>> skipped) {
 

@@ -48,7 +48,7 @@ public record TraceSummary(
    *
    * @param durationNanos sum of its spans' durations
    * @param criticalPathNanos its time on the trace's critical path; 0 if the trace has more than
-   *     {@value #CRITICAL_PATH_SPANS_MAX} spans, or if a server of release 77075f8 summarized it
+   *     {@value #CRITICAL_PATH_SPANS_MAX} spans
    */
   public record ServiceShare(
       String service, int spanCount, int errorCount, long durationNanos, long criticalPathNanos) {}

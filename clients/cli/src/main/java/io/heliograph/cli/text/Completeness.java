@@ -9,7 +9,6 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.text.SamplingNotice;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.QueryStatistics;
@@ -82,7 +81,9 @@ public final class Completeness {
   }
 
   private static boolean hides(List<String> warnings, Map<String, WarningKind> kinds) {
-    return ReleasedWarnings.kinds(warnings, kinds).contains(WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
+    return warnings.stream()
+        .map(kinds::get)
+        .anyMatch(WarningKind.WARNING_KIND_OUTSIDE_SCOPE::equals);
   }
 
   /** The words before a total: "at least " in a partial result. */

@@ -1,6 +1,5 @@
 package io.heliograph.cli.transfer;
 
-import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.v1.ExportSelection;
 import io.heliograph.api.v1.ExportSignal;
 import io.heliograph.api.v1.PlanExportRequest;
@@ -40,8 +39,9 @@ public record TargetCounts(HeliographClient client) {
    * Whether all warnings are about data that the server does not have, so that a retry cannot help.
    */
   static boolean isPermanent(QueryStatistics statistics) {
-    return NOT_STORED.containsAll(
-        ReleasedWarnings.kinds(statistics.getWarningsList(), statistics.getWarningKindsMap()));
+    return statistics.getWarningsList().stream()
+        .map(text -> statistics.getWarningKindsOrDefault(text, WarningKind.WARNING_KIND_OTHER))
+        .allMatch(NOT_STORED::contains);
   }
 
   /**

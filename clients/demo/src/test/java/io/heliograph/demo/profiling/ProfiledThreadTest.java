@@ -2,10 +2,10 @@ package io.heliograph.demo.profiling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.demo.telemetry.ServiceIdentity;
-import io.heliograph.receiver.profile.ProfileInputs;
 import io.heliograph.base.profile.Frame;
 import io.heliograph.base.profile.Profile;
+import io.heliograph.demo.telemetry.ServiceIdentity;
+import io.heliograph.receiver.profile.ProfileInputs;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;

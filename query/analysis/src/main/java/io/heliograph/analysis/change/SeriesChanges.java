@@ -14,7 +14,6 @@ import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.query.series.SeriesOwners;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.storage.filter.Filter;
@@ -137,10 +136,8 @@ public final class SeriesChanges {
         all.warnings);
   }
 
-  /** Empty while a shard runs a release that cannot sample, so that all series are compared. */
   private Map<String, Long> counts(Call call, CountRequest request) {
-    List<Counts> shards =
-        metrics.shards().allIfKnown(call, COUNT, request).map(Partials::values).orElse(List.of());
+    List<Counts> shards = metrics.shards().all(call, COUNT, request).values();
     Map<String, Long> sums = new HashMap<>();
     for (Counts shard : shards) {
       shard.byMetric.forEach((metric, count) -> sums.merge(metric, count, Long::sum));

@@ -6,7 +6,6 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
@@ -79,11 +78,7 @@ public final class ClockOffsets {
    */
   HostClocks read(Call call, CallScan.Request request, Optional<List<String>> requested) {
     Set<Warning> warnings = new LinkedHashSet<>();
-    var known = shards.allIfKnown(call, SCAN, request);
-    if (known.isEmpty()) {
-      warnings.add(Warning.other("clock offsets are unavailable until all shards are upgraded"));
-    }
-    List<Found> parts = known.map(Partials::values).orElse(List.of());
+    List<Found> parts = shards.all(call, SCAN, request).values();
     List<CallScan.Calls> calls = parts.stream().flatMap(part -> part.calls.stream()).toList();
     parts.forEach(part -> warnings.addAll(part.warnings));
     Set<Placement> machines = new HashSet<>();

@@ -58,7 +58,7 @@ public final class HostApi implements BindableService {
   private HostApi(QueryContext context) {
     this.shards = context.shards();
     this.queries = new AlertQueries(context.shards(), context.clock());
-    this.placements = new Placements(context);
+    this.placements = new Placements(context.shards());
     this.calls = context.calls();
     this.clock = context.clock();
   }

@@ -43,8 +43,7 @@ public final class HostNames {
 
     public Reader(Shards shards, InstantSource clock) {
       this.queries = new AlertQueries(shards, clock);
-      this.placements =
-          new Placements(shards, (_, _) -> new Placements.Found(List.of(), List.of()));
+      this.placements = new Placements(shards);
     }
 
     /**

@@ -5,9 +5,7 @@ import static io.heliograph.analysis.host.PlacementSummary.MINUTE_NANOS;
 import com.google.common.math.LongMath;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.page.Bytes;
@@ -23,15 +21,13 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 
 /** Finds where services run, from the resources of their spans and log records. Thread-safe. */
 final class Placements {
 
   /**
    * @param environment empty for all
-   * @param name selects the placements that may concern a host or pod; empty for all. A shard of
-   *     064b7a6 ignores it
+   * @param name selects the placements that may concern a host or pod; empty for all
    */
   record Request(TimeRange range, String environment, String name) {}
 
@@ -46,18 +42,9 @@ final class Placements {
   static final long WINDOW_NANOS = 15 * MINUTE_NANOS;
 
   private final Shards shards;
-  private final BiFunction<Call, Request, Found> duringUpgrade;
 
-  Placements(QueryContext context) {
-    this(context.shards(), new ScannedPlacements(context.traceql(), context.logs())::find);
-  }
-
-  /**
-   * @param duringUpgrade used while a shard lacks {@link #READ}
-   */
-  Placements(Shards shards, BiFunction<Call, Request, Found> duringUpgrade) {
+  Placements(Shards shards) {
     this.shards = shards;
-    this.duringUpgrade = duringUpgrade;
   }
 
   /**
@@ -91,13 +78,8 @@ final class Placements {
   NavigableSet<Placement> in(
       Call call, TimeRange times, String environment, String name, Collection<Warning> warnings) {
     Request request = new Request(wholeMinutes(times), environment, name);
-    List<Found> parts =
-        shards
-            .allIfKnown(call, READ, request)
-            .map(Partials::values)
-            .orElseGet(() -> List.of(duringUpgrade.apply(call, request)));
     NavigableSet<Placement> found = new TreeSet<>(Placement.ORDER);
-    for (Found part : parts) {
+    for (Found part : shards.all(call, READ, request).values()) {
       found.addAll(part.placements);
       warnings.addAll(part.warnings);
     }

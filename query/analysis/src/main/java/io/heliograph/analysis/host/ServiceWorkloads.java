@@ -12,7 +12,6 @@ import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.search.TimeRange;
@@ -252,8 +251,7 @@ public final class ServiceWorkloads {
     var request =
         new Sender.Request(
             Placements.wholeMinutes(TimeRange.closed(Math.max(0, time - nanos), time)), prefixes);
-    List<Sender.Found> parts =
-        shards.allIfKnown(call, Sender.READ, request).map(Partials::values).orElse(List.of());
+    List<Sender.Found> parts = shards.all(call, Sender.READ, request).values();
     parts.forEach(part -> warnings.addAll(part.warnings()));
     return parts.stream()
         .flatMap(part -> part.senders().stream())

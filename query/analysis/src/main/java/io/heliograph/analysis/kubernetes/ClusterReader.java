@@ -8,7 +8,6 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.filter.Filter;
@@ -185,7 +184,6 @@ public final class ClusterReader {
             one -> fields.contains(one.field()) && !one.kind().equals(ObjectKey.NODE)));
   }
 
-  /** Finds nothing while a shard runs an earlier release, so all conditions are unknown. */
   private ClusterStatus read(List<Filter> filters, TimeRange range, boolean omitsZeros) {
     var request =
         new StatusScan.Request(
@@ -194,8 +192,7 @@ public final class ClusterReader {
             Stream.concat(Stream.of(NODES), filters.stream()).toList(),
             omitsZeros);
     List<StatusSeries> series = new ArrayList<>();
-    for (StatusScan.Found part :
-        shards.allIfKnown(call, StatusScan.READ, request).map(Partials::values).orElse(List.of())) {
+    for (StatusScan.Found part : shards.all(call, StatusScan.READ, request).values()) {
       series.addAll(part.series());
       warnings.addAll(part.warnings());
     }

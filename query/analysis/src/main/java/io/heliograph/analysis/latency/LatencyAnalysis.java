@@ -15,7 +15,6 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.traceql.Queries;
 import io.heliograph.query.traceql.TraceMetrics;
-import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.Counting;
 import io.heliograph.traceql.metrics.IntervalTally;
@@ -67,7 +66,6 @@ final class LatencyAnalysis {
   /** The first points without a second in the range that was analyzed last, in all environments. */
   private long missingToCount;
 
-  private Counting counting = Counting.WEIGHTED;
   private SamplingStatus sampling = SamplingStatus.SAMPLING_STATUS_UNSPECIFIED;
 
   LatencyAnalysis(QueryContext context, Call call, LatencyQuery query, long smallRangeSpansMax) {
@@ -78,16 +76,6 @@ final class LatencyAnalysis {
   }
 
   AnalyzeLatencyResponse run() {
-    return WeightedQueries.ifSupported(
-        this::respond,
-        () -> {
-          counting = Counting.STORED;
-          sampling = SamplingStatus.SAMPLING_STATUS_UNSUPPORTED;
-          return respond();
-        });
-  }
-
-  private AnalyzeLatencyResponse respond() {
     AnalyzeLatencyResponse.Builder response = AnalyzeLatencyResponse.newBuilder();
     List<Distribution> sets = analyze(query.range(), !query.by().isEmpty(), query.tailQuantile());
     Distribution overall = sets.getFirst();
@@ -183,14 +171,14 @@ final class LatencyAnalysis {
     return evaluate(
         query.intervals() + " | " + function + by + (isExact ? " with (exact=true)" : ""),
         range,
-        counting);
+        Counting.WEIGHTED);
   }
 
   private long incompleteCount() {
     if (query.environment().isEmpty()) {
       return missingToCount;
     }
-    return count(query.incomplete(), query.range(), counting);
+    return count(query.incomplete(), query.range(), Counting.WEIGHTED);
   }
 
   private long count(String spans, TimeRange range, Counting mode) {
@@ -225,9 +213,7 @@ final class LatencyAnalysis {
         groups.stream()
             .map(group -> new IntervalScan.Selection(group.filter, group.curve.limits(quantile)))
             .toList();
-    var request =
-        new IntervalScan.Request(
-            range, query.intervals(), selections, pinned, counting == Counting.WEIGHTED);
+    var request = new IntervalScan.Request(range, query.intervals(), selections, pinned, true);
     List<IntervalScan.Result> results =
         context.shards().all(call, IntervalScan.CALL, request).values();
     results.forEach(result -> warnings.addAll(result.warnings()));

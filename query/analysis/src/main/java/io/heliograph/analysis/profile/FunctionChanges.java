@@ -1,9 +1,9 @@
 package io.heliograph.analysis.profile;
 
 import io.heliograph.api.v1.GetProfileResponse.Basis;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.profilestore.query.TypeScan;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.search.TimeRange;
@@ -33,7 +33,7 @@ public final class FunctionChanges {
     this.service = service;
     this.range = range;
     this.baseline = baseline;
-    this.types = reads.typesIfSupported(service, range).stream().map(TypeScan.Entry::type).toList();
+    this.types = reads.types(service, range).stream().map(TypeScan.Entry::type).toList();
   }
 
   /**

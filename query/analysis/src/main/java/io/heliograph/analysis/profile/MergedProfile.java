@@ -2,6 +2,7 @@ package io.heliograph.analysis.profile;
 
 import com.google.common.collect.Iterables;
 import io.heliograph.api.v1.ProfileStep;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
 import io.heliograph.profilestore.query.LinkedSpans;
@@ -11,7 +12,6 @@ import io.heliograph.profilestore.query.ProfileSums;
 import io.heliograph.profilestore.query.ProfiledProcess;
 import io.heliograph.profilestore.query.StackTree;
 import io.heliograph.profilestore.query.StepValues;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;

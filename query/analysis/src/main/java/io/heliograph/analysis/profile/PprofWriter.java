@@ -1,9 +1,9 @@
 package io.heliograph.analysis.profile;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.profilestore.query.MergedStacks;
 import io.heliograph.profilestore.query.StackTree;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.WireType;

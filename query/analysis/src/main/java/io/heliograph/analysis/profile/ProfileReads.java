@@ -1,13 +1,13 @@
 package io.heliograph.analysis.profile;
 
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
 import io.heliograph.profilestore.query.AttributeScan;
 import io.heliograph.profilestore.query.ProfileScan;
 import io.heliograph.profilestore.query.ProfileSums;
 import io.heliograph.profilestore.query.TypeScan;
-import io.heliograph.base.profile.ProfileType;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Partials;
@@ -82,17 +82,9 @@ final class ProfileReads {
     return call.budget();
   }
 
-  /** The results of all shards; none while a shard runs a release without profiles. */
+  /** The results of all shards. */
   <Q, R> List<R> all(ShardCall<Q, R> method, Q request, Function<R, List<Warning>> warningsOf) {
-    Optional<Partials<R>> found = shards.allIfKnown(call, method, request);
-    if (found.isEmpty()) {
-      lacks(List.of(Warning.other("a shard runs a release without profiles; upgrade all servers")));
-      return List.of();
-    }
-    return values(found.get(), warningsOf);
-  }
-
-  private <R> List<R> values(Partials<R> found, Function<R, List<Warning>> warningsOf) {
+    Partials<R> found = shards.all(call, method, request);
     lacksData |= !found.missing().isEmpty();
     found.values().forEach(part -> lacks(warningsOf.apply(part)));
     return found.values();
@@ -100,17 +92,6 @@ final class ProfileReads {
 
   List<TypeScan.Entry> types(String service, TimeRange range) {
     return sorted(all(TYPES, new TypeScan(service, range), TypeScan.Result::warnings));
-  }
-
-  /**
-   * For a query that is not about profiles, and should not warn about an older shard. A cluster
-   * with such a shard accepts no profiles, so none are missing.
-   */
-  List<TypeScan.Entry> typesIfSupported(String service, TimeRange range) {
-    return shards
-        .allIfKnown(call, TYPES, new TypeScan(service, range))
-        .map(found -> sorted(values(found, TypeScan.Result::warnings)))
-        .orElse(List.of());
   }
 
   /** The name of the type that a query without one reads; empty if there are no profiles. */

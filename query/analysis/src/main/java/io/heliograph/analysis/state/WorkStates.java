@@ -13,7 +13,7 @@ import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentStore;
-import io.heliograph.query.cache.ChangedStore;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
@@ -143,7 +143,7 @@ public final class WorkStates {
     }
     Call call = reading.stored.call();
     DataVersions versions =
-        reading.history.versions().update(shards, call, ChangedStore.TRACES).versions();
+        reading.history.versions().update(shards, call, Signal.TRACES).versions();
     Map<Subject, OwnState> states = states(reading, ServiceBatch.ALL);
     if (reading.outcome().isComplete()
         && call.shards().isCacheable()
@@ -166,8 +166,7 @@ public final class WorkStates {
         .current(call.tenant())
         .filter(one -> call.scope().isAll() && one.areRecent(reading.timeline.time, now, maxAge))
         .filter(one -> one.settings().equals(reading.settings()))
-        .filter(one ->
-            !one.versions().update(shards, call, ChangedStore.TRACES).changes().hasRemovals())
+        .filter(one -> !one.versions().update(shards, call, Signal.TRACES).changes().hasRemovals())
         .map(one ->
             new Query(
                 read(call, reading.environment, incidents, one.time()), Optional.of(one.states())))
@@ -300,8 +299,7 @@ public final class WorkStates {
     StoredWork stored = reading.stored;
     Call call = stored.call();
     Timeline timeline = reading.timeline;
-    DataVersions.Update update =
-        reading.history.versions().update(shards, call, ChangedStore.TRACES);
+    DataVersions.Update update = reading.history.versions().update(shards, call, Signal.TRACES);
     var valid = reading.history.unchanged(update.changes().times(), naming);
     SliceReads slices = new SliceReads(stored, selected, naming.corrected(), valid);
     CachedWork cached = new CachedWork(stored, timeline, slices);

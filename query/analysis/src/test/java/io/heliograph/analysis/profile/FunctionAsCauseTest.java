@@ -138,16 +138,6 @@ final class FunctionAsCauseTest {
   }
 
   @Test
-  void shardOfAnOlderRelease_doesNotMakeTheCausePartial() {
-    sent.cluster.startWithout(1, "profiles.types", "profiles.samples");
-    try {
-      assertThat(respond("upgrading").getStatistics().getWarningsList()).isEmpty();
-    } finally {
-      sent.cluster.startWithout(1);
-    }
-  }
-
-  @Test
   void serviceWithoutProfiles_hasNoFunctionAndNoWarning() {
     assertThat(functions(analyse("unprofiled"))).isEmpty();
   }

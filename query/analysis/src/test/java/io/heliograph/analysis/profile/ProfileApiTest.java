@@ -28,11 +28,11 @@ import io.heliograph.api.v1.ProfileSelection;
 import io.heliograph.api.v1.ProfileServiceGrpc;
 import io.heliograph.api.v1.ProfileStep;
 import io.heliograph.api.v1.ProfiledService;
+import io.heliograph.base.profile.Encoded;
 import io.heliograph.base.profile.ProfileType;
 import io.heliograph.base.profile.Sample;
 import io.heliograph.query.QueryService;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.base.profile.Encoded;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -310,19 +310,6 @@ final class ProfileApiTest {
       assertThat(response.getSummary()).startsWith("Some data could not be read");
     } finally {
       sent.cluster.start(1);
-    }
-  }
-
-  @Test
-  void aShardOfAnOlderRelease_isReported() {
-    sent.cluster.startWithout(1, "profiles.types", "profiles.samples");
-    try {
-      assertThat(sent.get(request("any")).getStatistics().getWarningsList())
-          .singleElement()
-          .asString()
-          .contains("upgrade");
-    } finally {
-      sent.cluster.startWithout(1);
     }
   }
 

@@ -15,7 +15,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.AttributeValue;
@@ -115,7 +114,7 @@ public final class ApiCalls {
   public static void start(
       Channel channel, ServiceRequestContext request, Consumer<ApiCalls> work) {
     Context.CancellableContext context = Context.current().withCancellation();
-    var _ = request.whenRequestCancelling().thenAccept(context::cancel);
+    var _ = request.whenRequestCancelled().thenAccept(context::cancel);
     ApiCalls calls =
         new ApiCalls(
             ClientInterceptors.intercept(
@@ -218,8 +217,8 @@ public final class ApiCalls {
     warnings.addAll(TruncatedResult.warnings(statistics));
     // No retry would find thinned or hidden rows.
     isMissingData |=
-        ReleasedWarnings.kinds(statistics.getWarningsList(), statistics.getWarningKindsMap())
-            .stream()
+        statistics.getWarningsList().stream()
+            .map(statistics.getWarningKindsMap()::get)
             .anyMatch(kind ->
                 kind != WarningKind.WARNING_KIND_THINNED
                     && kind != WarningKind.WARNING_KIND_OUTSIDE_SCOPE);

@@ -2,13 +2,13 @@ package io.heliograph.query.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.profile.Sample;
+import io.heliograph.base.profile.Stack;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.profilestore.page.LoggedProfile;
 import io.heliograph.profilestore.page.ProfilePage;
-import io.heliograph.base.profile.Sample;
-import io.heliograph.base.profile.Stack;
 import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.attribute.AttributeColumns;

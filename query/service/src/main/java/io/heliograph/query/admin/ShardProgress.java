@@ -88,17 +88,7 @@ public final class ShardProgress {
             .mergeFrom(store);
       }
     }
-    stores.forEach((signal, store) -> {
-      // An older shard has no store of profiles, and none to wait for.
-      shards.stream()
-          .filter(shard ->
-              shard.getStoresList().stream().noneMatch(own -> own.getSignal().equals(signal)))
-          .forEach(shard ->
-              store
-                  .addAllApplied(shard.getAcknowledgedList())
-                  .addAllCheckpointed(shard.getAcknowledgedList()));
-      all.addStores(store);
-    });
+    stores.values().forEach(all::addStores);
     return all.build();
   }
 

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.base.shard.Periods;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
@@ -104,7 +105,8 @@ public final class ShardStatuses {
       status.addAllProblems(entry.getProblemsList());
     }
     for (StoreStatus store : own.getStoresList()) {
-      status.addStores(total(store, partials.values(), periods(map, store.getSignal())));
+      Periods periods = Signal.ofLabel(store.getSignal()).route().in(map);
+      status.addStores(total(store, partials.values(), periods));
     }
     return status.build();
   }
@@ -133,15 +135,6 @@ public final class ShardStatuses {
                     .setAddress(replica.name())
                     .setState(ClusterServer.State.STATE_SILENT)));
     return ShardStatus.newBuilder().setFailure("no response").setCluster(known).build();
-  }
-
-  private static Periods periods(ShardMap map, String signal) {
-    return switch (signal) {
-      case "traces" -> map.spans();
-      case "logs" -> map.logs();
-      case "profiles" -> map.profiles();
-      default -> map.points();
-    };
   }
 
   private static StoreStatus total(StoreStatus own, List<ShardStatus> shards, Periods periods) {

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.EvaluationStatistics;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.query.call.Call;
@@ -77,8 +78,8 @@ public final class CachedLogql {
     }
 
     @Override
-    public ChangedStore store() {
-      return ChangedStore.LOGS;
+    public Signal store() {
+      return Signal.LOGS;
     }
 
     /** An instant query progresses through its window. */
@@ -126,7 +127,7 @@ public final class CachedLogql {
 
     private LogqlResult get(String text, MetricExpr part, StepTimes steps, boolean isCached) {
       LogqlSteps query = new LogqlSteps(queries, call, text, part, steps);
-      LogqlResult result = isCached ? cache.get(call, ChangedStore.LOGS, query) : query.evaluate();
+      LogqlResult result = isCached ? cache.get(call, Signal.LOGS, query) : query.evaluate();
       statistics.addAll(query.statistics());
       if (isCached) {
         cachedFromUnixNanos =
@@ -142,9 +143,8 @@ public final class CachedLogql {
 
     @Override
     public Optional<Read<LogqlEstimate>> estimate(long rows) {
-      return queries
-          .estimate(call, request, metric, lines(), rows)
-          .map(found -> new Read<>(found, found.warnings(), found.sample()));
+      LogqlEstimate found = queries.estimate(call, request, metric, lines(), rows);
+      return Optional.of(new Read<>(found, found.warnings(), found.sample()));
     }
 
     @Override

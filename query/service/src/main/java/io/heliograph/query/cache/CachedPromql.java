@@ -5,6 +5,7 @@ import com.google.common.collect.RangeSet;
 import io.heliograph.api.v1.EvaluationStatistics;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.promql.evaluation.PromqlQuery;
 import io.heliograph.query.cache.SteppedQuery.Piece;
@@ -46,7 +47,7 @@ public final class CachedPromql {
       return queries.query(call, request);
     }
     Evaluation evaluation = new Evaluation(call, request, query, shape);
-    return cache.get(call, ChangedStore.METRICS, evaluation).response.toBuilder()
+    return cache.get(call, Signal.METRICS, evaluation).response.toBuilder()
         .setStatistics(QueryResponses.total(evaluation.statistics))
         .build();
   }

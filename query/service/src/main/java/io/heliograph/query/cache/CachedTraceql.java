@@ -3,11 +3,11 @@ package io.heliograph.query.cache;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
-import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.IntervalTally;
@@ -43,10 +43,6 @@ public final class CachedTraceql {
 
   /** The same as {@link TraceMetrics#execute}; statistics count only what this call evaluated. */
   public QueryTraceMetricsResponse execute(Call call, QueryTraceMetricsRequest request) {
-    return WeightedQueries.execute(request, supported -> evaluate(call, supported));
-  }
-
-  private QueryTraceMetricsResponse evaluate(Call call, QueryTraceMetricsRequest request) {
     TraceMetrics metrics = new TraceMetrics(shards);
     return cache.isBypassed(call)
         ? metrics.execute(call, request)
@@ -111,15 +107,15 @@ public final class CachedTraceql {
             ? TraceqlWindow.of(shards, call, query, steps, splitsTraces)
             : Optional.empty();
     if (window.isPresent()) {
-      return cache.get(call, ChangedStore.TRACES, window.get()).found();
+      return cache.get(call, Signal.TRACES, window.get()).found();
     }
     if (exemplars == 0 || !(query.expression() instanceof MetricExpr.OverTime function)) {
       return cache.get(
-          call, ChangedStore.TRACES, new TraceqlSteps(shards, call, query, steps, exemplars));
+          call, Signal.TRACES, new TraceqlSteps(shards, call, query, steps, exemplars));
     }
     TraceqlSteps perStep =
         new TraceqlSteps(shards, call, query, steps, TraceqlSteps.EXEMPLAR_PER_STEP);
-    Found found = cache.get(call, ChangedStore.TRACES, perStep);
+    Found found = cache.get(call, Signal.TRACES, perStep);
     List<SpanMetricSeries> chosen =
         new SeriesSplice(function, steps).withExemplars(found.series(), exemplars);
     return new Found(

@@ -6,6 +6,9 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.consumer.PagedSignalStore;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partial;
@@ -33,7 +36,7 @@ public final class DataVersions {
 
   private record Version(String replica, long process, long number) {}
 
-  private record Since(ChangedStore store, long process, long version) {}
+  private record Since(Signal store, long process, long version) {}
 
   private record Changed(long process, DataChanges changes) {}
 
@@ -69,7 +72,7 @@ public final class DataVersions {
   }
 
   /** Queries all shards for their changes. With a missing shard or a new map, all times differ. */
-  public Update update(Shards shards, Call call, ChangedStore store) {
+  public Update update(Shards shards, Call call, Signal store) {
     byShard.forEach((shard, version) -> call.shards().prefer(shard, version.replica));
     long currentMap = shards.map().version();
     Partials<Changed> partials =
@@ -93,14 +96,15 @@ public final class DataVersions {
         versions, new DataChanges(versions.order(), ImmutableRangeSet.copyOf(times), hasRemovals));
   }
 
-  private Since since(int shard, ChangedStore store) {
+  private Since since(int shard, Signal store) {
     Version known = byShard.get(shard);
     return known == null ? new Since(store, 0, 0) : new Since(store, known.process, known.number);
   }
 
   private static Changed changes(LocalShard shard, Call call, Since since) {
     long process = shard.processId();
-    ChangeTracker tracker = since.store.tracker(shard);
+    ChangeTracker tracker =
+        shard.read(since.store, PagedSignalStore::changes, MetricStore::changes);
     return new Changed(
         process,
         since.process == process

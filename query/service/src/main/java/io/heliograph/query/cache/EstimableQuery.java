@@ -1,5 +1,6 @@
 package io.heliograph.query.cache;
 
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Optional;
@@ -15,7 +16,7 @@ interface EstimableQuery<R, E> {
   /** Equal for requests that differ only in their accuracy. */
   Object key();
 
-  ChangedStore store();
+  Signal store();
 
   /** The times of the steps. */
   TimeRange range();

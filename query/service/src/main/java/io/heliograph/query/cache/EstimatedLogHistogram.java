@@ -3,6 +3,7 @@ package io.heliograph.query.cache;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.GetLogHistogramResponse;
 import io.heliograph.api.v1.LogHistogramBucket;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.result.LogHistogram;
 import io.heliograph.logindex.result.LogHistogram.Bucket;
 import io.heliograph.query.call.ApiConversions;
@@ -37,8 +38,8 @@ public record EstimatedLogHistogram(
   }
 
   @Override
-  public ChangedStore store() {
-    return ChangedStore.LOGS;
+  public Signal store() {
+    return Signal.LOGS;
   }
 
   @Override

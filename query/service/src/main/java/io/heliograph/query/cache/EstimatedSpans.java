@@ -5,6 +5,7 @@ import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.logql.SampledStatistics;
@@ -12,7 +13,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.FromSample;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
-import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
@@ -53,10 +53,6 @@ public final class EstimatedSpans {
 
   /** Each function over spans is estimated and refined by itself, and operators follow. */
   public QueryTraceMetricsResponse metrics(Call call, QueryTraceMetricsRequest request) {
-    return WeightedQueries.execute(request, supported -> evaluate(call, supported));
-  }
-
-  private QueryTraceMetricsResponse evaluate(Call call, QueryTraceMetricsRequest request) {
     Query.Metrics query = TraceMetrics.query(request);
     if (request.getAccuracy() == Accuracy.ACCURACY_UNSPECIFIED
         || request.getExact()
@@ -136,8 +132,8 @@ public final class EstimatedSpans {
     }
 
     @Override
-    public ChangedStore store() {
-      return ChangedStore.TRACES;
+    public Signal store() {
+      return Signal.TRACES;
     }
 
     /** The progress of a single step is the time that its scan has reached. */

@@ -2,6 +2,7 @@ package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.result.LogHistogram;
 import io.heliograph.logindex.result.LogHistogram.Bucket;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -38,7 +39,7 @@ record LogHistogramSteps(Logs logs, Call call, TimeRange range, Filter filter, i
     if (cache.isBypassed(call) || TimeBuckets.isOpen(range) || lengthNanos() < buckets) {
       return evaluate();
     }
-    LogHistogram found = cache.get(call, ChangedStore.LOGS, this);
+    LogHistogram found = cache.get(call, Signal.LOGS, this);
     ResultStatistics read = found.statistics();
     return histogram(found.buckets(), read.complete(), read.warnings(), read.truncation());
   }

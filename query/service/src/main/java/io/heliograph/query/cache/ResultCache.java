@@ -2,6 +2,7 @@ package io.heliograph.query.cache;
 
 import com.google.common.collect.RangeSet;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.cache.CachedResults.Entry;
 import io.heliograph.query.cache.ReusePlan.Run;
 import io.heliograph.query.call.Call;
@@ -63,7 +64,7 @@ public final class ResultCache {
    *
    * @param store the store that the query reads
    */
-  <R> R get(Call call, ChangedStore store, SteppedQuery<R> query) {
+  <R> R get(Call call, Signal store, SteppedQuery<R> query) {
     Optional<Entry> entry = results.find(call.scope(), query);
     DataVersions.Update update =
         entry.map(Entry::versions).orElse(DataVersions.NONE).update(shards, call, store);

@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
 import java.util.Collection;
@@ -49,7 +48,7 @@ public final class ApiWarnings {
         .build();
   }
 
-  /** Reads the warnings of a message that has both fields. An older shard may have sent it. */
+  /** Reads the warnings of a message that has both fields. The default kind is OTHER. */
   public static List<Warning> of(Message message) {
     Map<Object, WarningKind> kinds = new HashMap<>();
     for (Object entry : (List<?>) field(message, KINDS)) {
@@ -57,18 +56,9 @@ public final class ApiWarnings {
       kinds.put(field((Message) entry, "key"), kind(value.getName()));
     }
     List<?> texts = (List<?>) field(message, TEXTS);
-    return texts.stream().map(text -> received((String) text, kinds)).toList();
-  }
-
-  /**
-   * A warning from another server.
-   *
-   * @param kinds by text; empty if the server's release sends none
-   */
-  public static Warning received(String text, Map<? super String, WarningKind> kinds) {
-    WarningKind sent = kinds.get(text);
-    return new Warning(
-        sent != null ? sent : kind(ReleasedWarnings.kind(text, Map.of()).name()), text);
+    return texts.stream()
+        .map(text -> new Warning(kinds.getOrDefault(text, WarningKind.OTHER), (String) text))
+        .toList();
   }
 
   private static WarningKind kind(String apiName) {

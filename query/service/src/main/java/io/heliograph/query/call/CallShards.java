@@ -36,7 +36,7 @@ public final class CallShards {
    * @param needsAll whether a missing shard fails the call
    * @param isNested whether the call is itself a part of another server's call
    * @param isSubscription whether the call runs until it is cancelled, and mostly waits
-   * @param store the only store that a shard waits for; empty for all, as in release f3fa060
+   * @param store the only store that a shard waits for; empty for all
    */
   public record Policy(
       boolean isStrong, boolean needsAll, boolean isNested, boolean isSubscription, String store) {

@@ -20,8 +20,8 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
+import io.heliograph.ingestlog.Signal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,19 +33,22 @@ import java.util.stream.Stream;
  */
 final class RetentionWarnings {
 
-  private static final Map<String, Set<String>> SIGNALS_BY_SERVICE =
+  private static final Map<String, Set<Signal>> SIGNALS_BY_SERVICE =
       Map.ofEntries(
-          Map.entry(TraceServiceGrpc.SERVICE_NAME, Set.of("traces")),
-          Map.entry(ClockServiceGrpc.SERVICE_NAME, Set.of("traces")),
-          Map.entry(LatencyServiceGrpc.SERVICE_NAME, Set.of("traces")),
-          Map.entry(DependencyServiceGrpc.SERVICE_NAME, Set.of("traces")),
-          Map.entry(LogServiceGrpc.SERVICE_NAME, Set.of("logs")),
-          Map.entry(MetricServiceGrpc.SERVICE_NAME, Set.of("metrics")),
-          Map.entry(ProfileServiceGrpc.SERVICE_NAME, Set.of("profiles")),
-          Map.entry(ErrorServiceGrpc.SERVICE_NAME, Set.of("traces", "logs")),
-          Map.entry(PodServiceGrpc.SERVICE_NAME, Set.of("logs", "metrics")),
-          Map.entry(HostServiceGrpc.SERVICE_NAME, Set.of("traces", "logs", "metrics")),
-          Map.entry(CorrelationServiceGrpc.SERVICE_NAME, Set.of("traces", "logs", "metrics")),
+          Map.entry(TraceServiceGrpc.SERVICE_NAME, Set.of(Signal.TRACES)),
+          Map.entry(ClockServiceGrpc.SERVICE_NAME, Set.of(Signal.TRACES)),
+          Map.entry(LatencyServiceGrpc.SERVICE_NAME, Set.of(Signal.TRACES)),
+          Map.entry(DependencyServiceGrpc.SERVICE_NAME, Set.of(Signal.TRACES)),
+          Map.entry(LogServiceGrpc.SERVICE_NAME, Set.of(Signal.LOGS)),
+          Map.entry(MetricServiceGrpc.SERVICE_NAME, Set.of(Signal.METRICS)),
+          Map.entry(ProfileServiceGrpc.SERVICE_NAME, Set.of(Signal.PROFILES)),
+          Map.entry(ErrorServiceGrpc.SERVICE_NAME, Set.of(Signal.TRACES, Signal.LOGS)),
+          Map.entry(PodServiceGrpc.SERVICE_NAME, Set.of(Signal.LOGS, Signal.METRICS)),
+          Map.entry(
+              HostServiceGrpc.SERVICE_NAME, Set.of(Signal.TRACES, Signal.LOGS, Signal.METRICS)),
+          Map.entry(
+              CorrelationServiceGrpc.SERVICE_NAME,
+              Set.of(Signal.TRACES, Signal.LOGS, Signal.METRICS)),
           Map.entry(ExportServiceGrpc.SERVICE_NAME, Set.of()));
 
   private RetentionWarnings() {}
@@ -63,6 +66,7 @@ final class RetentionWarnings {
         Stream.concat(
                 SIGNALS_BY_SERVICE.get(service).stream(),
                 parts(request).flatMap(RetentionWarnings::selectedSignal))
+            .map(Signal::label)
             .toList();
     long start = shards.readStartUnixNanos().orElseGet(() -> startUnixNanos(request));
     return shards.horizons().stream()
@@ -81,14 +85,14 @@ final class RetentionWarnings {
             .flatMap(value -> value instanceof Message part ? parts(part) : Stream.empty()));
   }
 
-  private static Stream<String> selectedSignal(Message part) {
+  private static Stream<Signal> selectedSignal(Message part) {
     return switch (part) {
       case ProfileSelection selection
           when !selection.getSpans().isEmpty() || selection.getSpeedValue() != 0 ->
-          Stream.of("traces");
+          Stream.of(Signal.TRACES);
       case ExportSelection selection ->
-          Stream.of(
-              selection.getSignal().name().replace("EXPORT_SIGNAL_", "").toLowerCase(Locale.ROOT));
+          Stream.of(Signal.values())
+              .filter(signal -> selection.getSignal().name().equals("EXPORT_SIGNAL_" + signal));
       default -> Stream.empty();
     };
   }

@@ -2,10 +2,10 @@ package io.heliograph.query.export;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.ReadExportResponse;
+import io.heliograph.base.profile.OtlpEncoder;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.base.profile.OtlpEncoder;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;

@@ -1,12 +1,12 @@
 package io.heliograph.query.export;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.profile.OtlpEncoder;
+import io.heliograph.base.profile.Profile;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.profilestore.MatchedSamples;
 import io.heliograph.profilestore.page.LoggedProfile;
 import io.heliograph.profilestore.page.ProfilePage;
-import io.heliograph.base.profile.OtlpEncoder;
-import io.heliograph.base.profile.Profile;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.filter.Filter;

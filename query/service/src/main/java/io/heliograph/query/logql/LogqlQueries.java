@@ -109,31 +109,28 @@ public final class LogqlQueries {
   }
 
   /**
-   * Estimates a metric query; empty if a shard cannot. Its series have confidence intervals. A
-   * query without sound bounds gets no series, so that its steps are pending until they are exact.
+   * Estimates a metric query. Its series have confidence intervals. A query without sound bounds
+   * gets no series, so that its steps are pending until they are exact.
    *
    * @param rows the size of the sample in each shard
    */
-  public Optional<LogqlEstimate> estimate(
+  public LogqlEstimate estimate(
       Call call, QueryLogsRequest request, MetricExpr metric, TimeRange lines, long rows) {
     if (!MetricEstimate.isPossible(metric)) {
-      return Optional.of(
-          LogqlEstimate.pending(
-              logs.sampledHistogram(call, lines, Filter.NONE, 1, rows).statistics()));
+      return LogqlEstimate.pending(
+          logs.sampledHistogram(call, lines, Filter.NONE, 1, rows).statistics());
     }
     EvaluationSteps steps = steps(request);
     ShardLines source = logs.lines(call, clock.instant());
     List<Warning> warnings = new ArrayList<>();
-    return source
-        .estimate(
+    MetricEstimate found =
+        source.estimate(
             new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX, rows),
-            text -> warnings.add(WarningKind.ANNOTATION.warning(text)))
-        .map(found ->
-            new LogqlEstimate(
-                ApiWarnings.add(LogqlEstimate.message(found, steps, call.budget()), warnings)
-                    .build(),
-                source.warnings(),
-                source.sample()));
+            text -> warnings.add(WarningKind.ANNOTATION.warning(text)));
+    return new LogqlEstimate(
+        ApiWarnings.add(LogqlEstimate.message(found, steps, call.budget()), warnings).build(),
+        source.warnings(),
+        source.sample());
   }
 
   /**

@@ -23,7 +23,7 @@ public final class SampledStatistics {
   }
 
   /**
-   * @param sampledRecords above 0 if counts are estimates, also those of a released shard
+   * @param sampledRecords above 0 if counts are estimates
    */
   public static QueryStatistics.Builder of(
       Call call, ResultStatistics statistics, long sampledRecords) {

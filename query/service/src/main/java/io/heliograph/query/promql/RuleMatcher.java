@@ -28,7 +28,7 @@ final class RuleMatcher implements Predicate<SeriesParts> {
 
   /**
    * The matcher {@code __outside_scope__!="SCOPE"} restricts a rule to the series of an encoded
-   * scope. No series has this label, so for release 080d914 the matcher is always true.
+   * scope. No series has this label.
    */
   static final String OUTSIDE_SCOPE = "__outside_scope__";
 

@@ -85,11 +85,6 @@ public final class SeriesThinner {
             .formatted(RuleMatcher.OUTSIDE_SCOPE, scope.encode(), selector.substring(1));
   }
 
-  /** Whether {@link #restrict} has changed a selector. */
-  public static boolean isRestricted(String selector) {
-    return selector.startsWith("{" + RuleMatcher.OUTSIDE_SCOPE);
-  }
-
   /** The decision for a UTC day; empty if a part of the day could not be read. */
   public static Optional<SeriesThinning> decide(
       LocalShard shard, Call call, long dayUnixNanos, SeriesRules rules) {

@@ -21,7 +21,7 @@ final class LogCatalogue {
 
   record Known(Optional<KnownLogKeys> keys) {}
 
-  /** A released server neither sends nor reads the sampling, so its counts are exact. */
+  /** Without a sampling, the counts are exact. */
   record Streams(TimeRange range, Filter pages, Filter filter, Optional<Sampling> sampling) {}
 
   record Pages(TimeRange range, Filter filter) {}
@@ -109,9 +109,8 @@ final class LogCatalogue {
 
   LogKeys sampledKeys(Call call, TimeRange range) {
     return shards
-        .allIfKnown(call, SAMPLED_KEYS, range)
-        .map(found -> found.merge(parts -> LogKeys.merge(parts, call.budget())))
-        .orElseGet(() -> keys(call, range));
+        .all(call, SAMPLED_KEYS, range)
+        .merge(parts -> LogKeys.merge(parts, call.budget()));
   }
 
   /** A superset of {@link #keys}; empty if a shard could not list all of its keys. */

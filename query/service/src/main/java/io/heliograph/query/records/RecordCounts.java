@@ -69,7 +69,6 @@ final class RecordCounts {
     }
   }
 
-  /** A released shard ignores the sample rows, and its exact counts add to the estimates. */
   record Histogram(TimeBuckets buckets, Filter filter, long sampleRows) {}
 
   record Facets(TimeRange range, Filter filter, List<Field> fields, Sampling sampling) {}

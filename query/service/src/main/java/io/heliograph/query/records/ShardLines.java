@@ -17,7 +17,6 @@ import io.heliograph.promql.evaluation.PromqlResult;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.records.line.StoredLines;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardStream;
@@ -64,7 +63,7 @@ public final class ShardLines implements MetricSource {
       Optional<Truncation> truncation,
       Optional<SampledRows> sample) {
     Totals {
-      // An older shard sends only the warnings.
+      // A limit spoils all steps, unless the scan knows which it has covered.
       truncation = truncation.isPresent() ? truncation : Truncation.of(warnings);
     }
   }
@@ -83,7 +82,7 @@ public final class ShardLines implements MetricSource {
           LogCodecs.CODECS,
           ShardLines::totalsOf);
 
-  /** Its own method, because a released shard would respond with the states of exact functions. */
+  /** Its own method, because the delay of hedging follows the latency of each method. */
   private static final ShardCall<Aggregate, Totals> ESTIMATE =
       ShardCall.of(
           "logs.lines.estimate",
@@ -108,7 +107,6 @@ public final class ShardLines implements MetricSource {
   private final Set<Warning> warnings = new LinkedHashSet<>();
   private final List<Optional<Truncation>> truncations = new ArrayList<>();
   private SampledRows sample = SampledRows.NONE;
-  private boolean lacksSample;
 
   ShardLines(Shards shards, Call call, Instant now) {
     this.shards = shards;
@@ -178,10 +176,9 @@ public final class ShardLines implements MetricSource {
     return search.run(this, execution(call, now), annotations);
   }
 
-  /** Evaluates a metric query on a sample; empty if a shard cannot. */
-  public Optional<MetricEstimate> estimate(MetricSearch search, Consumer<String> annotations) {
-    MetricEstimate estimate = new MetricEstimate(search, this, execution(call, now), annotations);
-    return lacksSample ? Optional.empty() : Optional.of(estimate);
+  /** Evaluates a metric query on a sample. */
+  public MetricEstimate estimate(MetricSearch search, Consumer<String> annotations) {
+    return new MetricEstimate(search, this, execution(call, now), annotations);
   }
 
   @Override
@@ -201,13 +198,8 @@ public final class ShardLines implements MetricSource {
 
   @Override
   public List<ScanResult> aggregate(RangeScan scan) {
-    Aggregate request = new Aggregate(scan, now);
-    Optional<Partials<Totals>> found =
-        scan.sampleRows() == 0
-            ? Optional.of(shards.all(call, AGGREGATE, request))
-            : shards.allIfKnown(call, ESTIMATE, request);
-    lacksSample |= found.isEmpty();
-    List<Totals> parts = found.map(Partials::values).orElse(List.of());
+    ShardCall<Aggregate, Totals> method = scan.sampleRows() == 0 ? AGGREGATE : ESTIMATE;
+    List<Totals> parts = shards.all(call, method, new Aggregate(scan, now)).values();
     for (Totals part : parts) {
       sample = sample.plus(part.sample.orElse(SampledRows.NONE));
       warnings.addAll(part.warnings);

@@ -96,9 +96,9 @@ final class Fanout<Q, R> {
       }
       tasks.forEach((shard, task) -> {
         try {
-          results.put(shard, result(shard, task));
+          results.put(shard, result(task));
         } catch (ShardUnavailableException e) {
-          if (toleratesUnknownMethod && e.isUnknownMethod()) {
+          if (toleratesUnknownMethod && e.reason().endsWith("finish the upgrade")) {
             isUnknownMethod = true;
           } else {
             missing.add(shard);
@@ -135,7 +135,7 @@ final class Fanout<Q, R> {
       }
       tasks.forEach((shard, task) -> {
         try {
-          results.put(shard, result(shard, task));
+          results.put(shard, result(task));
         } catch (ShardUnavailableException e) {
           failures.put(shard, Status.UNAVAILABLE.withDescription(e.reason()));
         } catch (RuntimeException e) {
@@ -180,7 +180,7 @@ final class Fanout<Q, R> {
     return signature.decodeResult(response.body());
   }
 
-  private R result(int shard, FutureTask<R> task) throws ShardUnavailableException {
+  private R result(FutureTask<R> task) throws ShardUnavailableException {
     try {
       return task.get();
     } catch (InterruptedException e) {
@@ -188,7 +188,7 @@ final class Fanout<Q, R> {
     } catch (ExecutionException e) {
       Throwable cause = requireNonNull(e.getCause(), "cause");
       Throwables.throwIfInstanceOf(cause, ShardUnavailableException.class);
-      throw unchecked(ReleaseErrors.explain(shard, cause));
+      throw unchecked(cause);
     }
   }
 

@@ -1,10 +1,14 @@
 package io.heliograph.query.shard;
 
+import io.heliograph.consumer.PagedSignalStore;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.profilestore.ProfileStore;
 import io.heliograph.tracestore.TraceStore;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
 /** This server's shard, as the parts of queries see it. Thread-safe. */
 public final class LocalShard {
@@ -50,6 +54,22 @@ public final class LocalShard {
 
   public ProfileStore profiles() {
     return profiles;
+  }
+
+  /** Reads the store of any signal, with the function for its kind of store. */
+  public <T> T read(
+      Signal signal, Function<PagedSignalStore<?>, T> ofPages, Function<MetricStore, T> ofMetrics) {
+    return switch (signal) {
+      case TRACES -> ofPages.apply(traces);
+      case LOGS -> ofPages.apply(logs);
+      case METRICS -> ofMetrics.apply(metrics);
+      case PROFILES -> ofPages.apply(profiles);
+    };
+  }
+
+  /** The tenants that have data of a signal. */
+  public List<String> tenants(Signal signal) {
+    return read(signal, PagedSignalStore::tenants, MetricStore::tenants);
   }
 
   /** All shards, for a part that needs data from others. */

@@ -52,7 +52,7 @@ public final class RemoteSeriesLimits {
   private final Map<Integer, CompletableFuture<?>> refreshes = new ConcurrentHashMap<>();
 
   public RemoteSeriesLimits(ShardDirectory directory) {
-    client = new ShardClient(directory, System::nanoTime);
+    client = new ShardClient(directory, true, System::nanoTime);
   }
 
   /** The last room that a shard has reported. It stays valid while the shard is unavailable. */
@@ -67,14 +67,13 @@ public final class RemoteSeriesLimits {
         (_, last) ->
             last != null && !last.isDone()
                 ? last
-                : call(shard, ROOM, new AllTenants(), SeriesRoom.NONE)
-                    .thenAccept(room -> rooms.put(shard, room)));
+                : call(shard, ROOM, new AllTenants()).thenAccept(room -> rooms.put(shard, room)));
   }
 
   public CompletableFuture<SeriesVerdict> verdict(int shard, long offset) {
     // The frame may wait only because the known room is outdated.
     refresh(shard);
-    return call(shard, VERDICT, new Frame(offset), SeriesVerdict.STORED);
+    return call(shard, VERDICT, new Frame(offset));
   }
 
   private static SeriesVerdict await(MetricStore store, Frame frame) throws InterruptedException {
@@ -85,11 +84,7 @@ public final class RemoteSeriesLimits {
     }
   }
 
-  /**
-   * @param ofOlderServer the result during a rolling upgrade, if the server lacks the method
-   */
-  private <Q, R> CompletableFuture<R> call(
-      int shard, ShardCall<Q, R> method, Q request, R ofOlderServer) {
+  private <Q, R> CompletableFuture<R> call(int shard, ShardCall<Q, R> method, Q request) {
     ShardMethod.Signature<Q, R> wire = method.signature();
     return CompletableFuture.supplyAsync(
         () -> {
@@ -105,9 +100,6 @@ public final class RemoteSeriesLimits {
             return wire.decodeResult(
                 connection.open(wire.name(), wire.encodeRequest(request)).body());
           } catch (ShardUnavailableException e) {
-            if (e.isUnknownMethod()) {
-              return ofOlderServer;
-            }
             throw new CompletionException(e);
           }
         },

@@ -14,9 +14,9 @@ import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.shard.ShardSession.Opened;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
+import io.heliograph.query.shard.transport.ShardProtocol;
 import io.heliograph.query.shard.transport.ShardRequest;
 import io.heliograph.query.shard.transport.ShardResponse;
-import io.heliograph.query.shard.transport.ShardUnavailableException;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchStatistics;
@@ -95,10 +95,9 @@ final class ServedCall {
   }
 
   private ShardMethod method(ShardRequest request) {
-    ShardMethod method = methods.get(request.methodName());
+    ShardMethod method = methods.get(request.method());
     if (method == null) {
-      throw unavailable(
-          ShardUnavailableException.UNKNOWN_METHOD + request.method() + "; upgrade this server");
+      throw unavailable("unknown method " + request.method() + ShardProtocol.OUTDATED);
     }
     return method;
   }
@@ -184,7 +183,7 @@ final class ServedCall {
     try {
       return signature.decodeRequest(request.body());
     } catch (CorruptBytesException e) {
-      throw unavailable(e.getMessage() + "; upgrade this server");
+      throw unavailable(e.getMessage() + ShardProtocol.OUTDATED);
     }
   }
 

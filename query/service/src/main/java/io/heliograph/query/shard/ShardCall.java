@@ -48,4 +48,25 @@ public record ShardCall<Q, R>(
   public ShardCall<Q, R> mutating() {
     return new ShardCall<>(signature, part, precondition, Delivery.ONCE);
   }
+
+  /** Serves only the front servers of the previous release, in place of its current namesake. */
+  public ShardCall<Q, R> forPreviousRelease() {
+    return forPreviousRelease(ShardCodecs.DEFAULT);
+  }
+
+  /**
+   * As {@link #forPreviousRelease()}.
+   *
+   * @param forms convert between this method's types and that release's; see {@link
+   *     ShardCodecs#readAs} and {@link ShardCodecs#writtenAs}
+   */
+  public ShardCall<Q, R> forPreviousRelease(ShardCodecs forms) {
+    Signature<Q, R> previous =
+        new Signature<>(
+            ServedMethods.PREVIOUS + signature.name(),
+            signature.request(),
+            signature.result(),
+            signature.codecs().and(forms));
+    return new ShardCall<>(previous, part, precondition, delivery);
+  }
 }

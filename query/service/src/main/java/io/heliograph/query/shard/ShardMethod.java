@@ -10,8 +10,7 @@ public sealed interface ShardMethod permits ShardCall, ShardSession, ShardRound,
   /**
    * The wire form of a method.
    *
-   * @param name unique. Servers of neighbouring versions call each other during a rolling upgrade,
-   *     so it must be the same in both
+   * @param name unique. {@link ServedMethods} describes the names that callers send
    */
   record Signature<Q, R>(String name, Class<Q> request, Class<R> result, ShardCodecs codecs) {
 

@@ -1,7 +1,6 @@
 package io.heliograph.query.shard;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.Maps;
 import com.linecorp.armeria.common.grpc.GrpcSerializationFormats;
 import com.linecorp.armeria.common.grpc.protocol.GrpcHeaderNames;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
@@ -33,9 +32,7 @@ public final class ShardService implements BindableService {
   public ShardService(Shards shards, PartRunner runner, Supplier<List<ShardMethod>> methods) {
     this.shards = shards;
     this.runner = runner;
-    this.methods =
-        Suppliers.memoize(
-            () -> Maps.uniqueIndex(methods.get(), method -> method.signature().name()));
+    this.methods = Suppliers.memoize(() -> ServedMethods.byName(methods.get()));
   }
 
   @Override

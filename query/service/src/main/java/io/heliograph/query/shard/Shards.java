@@ -55,7 +55,7 @@ public final class Shards {
       LongSupplier nanoTime) {
     this.local = new LocalShard(number, traces, logs, metrics, profiles, this);
     this.directory = directory;
-    this.client = new ShardClient(directory, nanoTime);
+    this.client = new ShardClient(directory, number == 0, nanoTime);
   }
 
   /** The only shard of a single server. */
@@ -104,18 +104,9 @@ public final class Shards {
     return on(call, numbers(), method, _ -> request);
   }
 
-  /**
-   * Runs a call that a release lacks on all shards. The result is empty during an upgrade, while a
-   * shard does not know the method; the caller must then use the release's methods.
-   */
+  /** As {@link #all}, but empty if a shard does not know the method. */
   public <Q, R> Optional<Partials<R>> allIfKnown(Call call, ShardCall<Q, R> method, Q request) {
-    return eachIfKnown(call, method, _ -> request);
-  }
-
-  /** As {@link #allIfKnown}, with a request for each shard. */
-  public <Q, R> Optional<Partials<R>> eachIfKnown(
-      Call call, ShardCall<Q, R> method, IntFunction<Q> requests) {
-    Fanout<Q, R> fanout = new Fanout<>(this, call, method.signature(), requests);
+    Fanout<Q, R> fanout = new Fanout<>(this, call, method.signature(), _ -> request);
     return fanout.runIfKnown(numbers(), localPart(call, method), remotePart(call, method, fanout));
   }
 

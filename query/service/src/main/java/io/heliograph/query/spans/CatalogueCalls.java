@@ -43,7 +43,7 @@ final class CatalogueCalls {
 
   record SampledValues(Optional<FromSample<Listing<AttributeValueCount>>> found) {}
 
-  /** A release omits {@code withNamespaces}. It would keep only one of the keys of namesakes. */
+  /** Keys need their namespaces only if the tenant has namesakes. */
   record Sum(RedRequest request, boolean withNamespaces) {}
 
   record SumSample(RedRequest request, boolean withNamespaces, TimeRange range, long rows) {}

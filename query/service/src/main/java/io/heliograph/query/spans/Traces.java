@@ -145,7 +145,7 @@ public final class Traces {
       Call call, TimeRange range, Filter filter, long rows) {
     var request = new CatalogueCalls.KeySample(new CatalogueCalls.KeyRequest(range, filter), rows);
     return FromSample.merge(
-        shards.allIfKnown(call, CatalogueCalls.SAMPLED_KEYS, request),
+        shards.all(call, CatalogueCalls.SAMPLED_KEYS, request),
         CatalogueCalls.SampledKeys::found,
         all -> merge(call, all, keys -> AttributeKeys.merge(keys, call.budget())));
   }
@@ -154,7 +154,7 @@ public final class Traces {
   public Optional<FromSample<Listing<AttributeValueCount>>> sampledValues(
       Call call, AttributeValueRequest request, long rows) {
     return FromSample.merge(
-        shards.allIfKnown(
+        shards.all(
             call, CatalogueCalls.SAMPLED_VALUES, new CatalogueCalls.ValueSample(request, rows)),
         CatalogueCalls.SampledValues::found,
         all -> AttributeValues.top(merge(call, all, AttributeValues::merge), request.limit()));
@@ -184,16 +184,12 @@ public final class Traces {
 
   /**
    * The names of the services of all shards, regardless of the call's scope. This server remembers
-   * those of other shards. Until all shards are upgraded, namesakes count as one service.
+   * those of other shards.
    */
   public ServiceNames serviceNames(Call call) {
     TraceStore local = shards.local().traces();
     if (!shards.isSingle()) {
-      var known = shards.allIfKnown(call, CatalogueCalls.KNOWN, new CatalogueCalls.Holdings());
-      if (known.isEmpty()) {
-        return ServiceNames.NONE;
-      }
-      known.get().list().stream()
+      shards.all(call, CatalogueCalls.KNOWN, new CatalogueCalls.Holdings()).list().stream()
           .filter(part -> part.shard() != shards.local().number())
           .forEach(
               part -> part.value().services().forEach(id -> local.addService(call.tenant(), id)));
@@ -228,7 +224,7 @@ public final class Traces {
     Function<RedRequest, List<RedSums>> sums =
         request -> {
           var sample = new CatalogueCalls.SumSample(request, names.hasNamesakes(), range, rows);
-          var responses = shards.allIfKnown(call, CatalogueCalls.SAMPLED_SUMS, sample);
+          var responses = shards.all(call, CatalogueCalls.SAMPLED_SUMS, sample);
           var found = FromSample.merge(responses, CatalogueCalls.SampledSums::found, all -> all);
           found.map(FromSample::size).ifPresent(sizes);
           return found.map(FromSample::value).orElse(List.of());

@@ -28,7 +28,6 @@ final class ExactPasses {
 
   private static final String NOTICE = "percentiles are estimated, not exact: ";
   private static final String INCOMPLETE = "not all spans could be read";
-  private static final String OLDER_RELEASE = "a shard runs an older release; upgrade all servers";
   private static final String CHANGED = "spans were deleted during the query; repeat it";
 
   /** The scans of one query. */
@@ -37,8 +36,8 @@ final class ExactPasses {
     /** Runs the ordinary scan, of the pinned frames. */
     MergedSeries first(LogEnds pinned);
 
-    /** Runs a planned pass over the same spans; empty if a shard lacks the method. */
-    Optional<MergedSeries> next(LogEnds pinned, Bytes plan);
+    /** Runs a planned pass over the same spans. */
+    MergedSeries next(LogEnds pinned, Bytes plan);
   }
 
   /**
@@ -81,14 +80,11 @@ final class ExactPasses {
     ExactQuantiles quantiles = new ExactQuantiles(buckets, call.budget());
     long reservedBytes = call.budget().reservedBytes();
     while (!quantiles.isDone()) {
-      Optional<MergedSeries> pass = scans.next(pinned, quantiles.plan());
-      if (pass.isEmpty()) {
-        return Optional.of(estimate(buckets, List.of(), OLDER_RELEASE));
+      MergedSeries pass = scans.next(pinned, quantiles.plan());
+      if (!isComplete(pass)) {
+        return Optional.of(estimate(buckets, pass.warnings(), INCOMPLETE));
       }
-      if (!isComplete(pass.get())) {
-        return Optional.of(estimate(buckets, pass.get().warnings(), INCOMPLETE));
-      }
-      if (!quantiles.narrow(pass.get().total())) {
+      if (!quantiles.narrow(pass.total())) {
         return Optional.empty();
       }
       call.budget().releaseAbove(reservedBytes);

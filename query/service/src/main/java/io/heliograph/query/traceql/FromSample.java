@@ -34,11 +34,10 @@ public record FromSample<T>(T value, SampledRows size) {
 
   /** Empty unless every shard that responded has read a sample. */
   public static <R, P, T> Optional<FromSample<T>> merge(
-      Optional<Partials<R>> responses,
+      Partials<R> responses,
       Function<R, Optional<FromSample<P>>> sample,
       Function<List<P>, T> merge) {
-    return responses
-        .map(all -> all.values().stream().map(sample).toList())
+    return Optional.of(responses.values().stream().map(sample).toList())
         .filter(all -> all.stream().allMatch(Optional::isPresent))
         .map(all -> all.stream().map(Optional::orElseThrow).toList())
         .map(all ->

@@ -137,13 +137,15 @@ public final class SpanWindows {
     }
 
     @Override
-    public Optional<MergedSeries> next(LogEnds pinned, Bytes plan) {
-      return shards
-          .eachIfKnown(call, PASS, shard -> new Pass(request(shard, Optional.of(pinned)), plan))
-          .map(found ->
-              merge(
-                  found.values(),
-                  () -> compile(text, windows).accumulators(plan, call.budget()).get()));
+    public MergedSeries next(LogEnds pinned, Bytes plan) {
+      var passed =
+          shards.on(
+              call,
+              shards.numbers(),
+              PASS,
+              shard -> new Pass(request(shard, Optional.of(pinned)), plan));
+      return merge(
+          passed.values(), () -> compile(text, windows).accumulators(plan, call.budget()).get());
     }
 
     private Scan request(int shard, Optional<LogEnds> pinned) {

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.IntervalCounts;
 import io.heliograph.api.v1.PercentileAccuracy;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.api.v1.SpanExemplar;
 import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.base.encoding.ByteInput;
@@ -28,6 +29,7 @@ import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.traceql.metrics.Counting;
 import io.heliograph.traceql.metrics.CoveredSeries;
 import io.heliograph.traceql.metrics.Exemplar;
 import io.heliograph.traceql.metrics.IntervalTally;
@@ -78,7 +80,7 @@ public final class TraceMetrics {
   record Scanned(PartialSeries series, List<Warning> warnings, Optional<Truncation> truncation) {
 
     Scanned {
-      // An older shard sends only the warnings.
+      // A limit spoils all steps, unless the scan knows which it has covered.
       truncation = truncation.isPresent() ? truncation : Truncation.of(warnings);
     }
   }
@@ -183,7 +185,7 @@ public final class TraceMetrics {
     TimeRange range = TimeRange.closed(steps.startUnixNanos(), steps.endUnixNanos());
     Scan scan = pinned(call, metrics, steps, range, exemplars);
     return FromSample.merge(
-        shards.allIfKnown(call, SAMPLE, new SampleScan(scan, rows)),
+        shards.all(call, SAMPLE, new SampleScan(scan, rows)),
         SampleScanned::found,
         all ->
             merge(all, () -> scan.compile().sampleAccumulator(_ -> new long[0], 1, call.budget())));
@@ -204,13 +206,11 @@ public final class TraceMetrics {
       }
 
       @Override
-      public Optional<MergedSeries> next(LogEnds pinned, Bytes plan) {
+      public MergedSeries next(LogEnds pinned, Bytes plan) {
         Scan again = scan.at(pinned, 0);
-        return shards
-            .allIfKnown(call, PASS, new Pass(again, plan))
-            .map(found ->
-                merge(
-                    found.values(), () -> again.compile().accumulators(plan, call.budget()).get()));
+        return merge(
+            shards.all(call, PASS, new Pass(again, plan)).values(),
+            () -> again.compile().accumulators(plan, call.budget()).get());
       }
     };
   }
@@ -383,7 +383,14 @@ public final class TraceMetrics {
     QueryTraceMetricsResponse.Builder response =
         QueryTraceMetricsResponse.newBuilder()
             .setStatistics(ApiConversions.statistics(found.warnings(), call.budget().statistics()));
-    response.getStatisticsBuilder().setSampling(WeightedQueries.status(query, found));
+    if (!found.weighted().isEmpty()) {
+      response
+          .getStatisticsBuilder()
+          .setSampling(
+              Counting.of(query) == Counting.WEIGHTED
+                  ? SamplingStatus.SAMPLING_STATUS_WEIGHTED
+                  : SamplingStatus.SAMPLING_STATUS_UNWEIGHTED);
+    }
     List<SpanMetricSeries> returned = found.series();
     if (found.truncation().isPresent()) {
       MetricSteps steps = found.steps();

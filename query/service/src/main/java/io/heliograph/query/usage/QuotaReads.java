@@ -4,9 +4,8 @@ import com.google.common.collect.Maps;
 import io.grpc.Status;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.logindex.LogIndex;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
-import io.heliograph.profilestore.ProfileStore;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ReadWatermark;
@@ -20,9 +19,7 @@ import io.heliograph.query.usage.QuotaUse.SizeLimits;
 import io.heliograph.storage.TenantValues;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.tracestore.TraceStore;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,10 +29,6 @@ import java.util.stream.Stream;
 
 /** Reads the {@link QuotaUse} of all shards. Thread-safe. */
 public final class QuotaReads {
-
-  /** The tenants that have data of each signal. */
-  public record Tenants(
-      Set<String> traces, Set<String> logs, Set<String> metrics, Set<String> profiles) {}
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -78,19 +71,17 @@ public final class QuotaReads {
   }
 
   /**
-   * The tenants that have data on any shard.
+   * The tenants that have data of each signal on any shard.
    *
    * @throws io.grpc.StatusRuntimeException if a shard is unavailable
    */
-  public Tenants tenants() {
+  public Map<Signal, Set<String>> tenants() {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       Map<String, ShardUsage.Totals> all =
           ShardUsage.tenants(shards, new Call(TenantScope.all(ShardMap.TENANT), budget));
-      return new Tenants(
-          Maps.filterValues(all, totals -> totals.traces().rows() > 0).keySet(),
-          Maps.filterValues(all, totals -> totals.logs().rows() > 0).keySet(),
-          Maps.filterValues(all, totals -> totals.metrics().points() > 0).keySet(),
-          Maps.filterValues(all, totals -> totals.profiles().rows() > 0).keySet());
+      return Maps.toMap(
+          List.of(Signal.values()),
+          signal -> Maps.filterValues(all, totals -> totals.of(signal).items() > 0).keySet());
     }
   }
 
@@ -100,25 +91,19 @@ public final class QuotaReads {
           .withDescription("shard " + shard.number() + " lags behind its topic")
           .asRuntimeException();
     }
-    TraceStore traces = shard.traces();
-    LogIndex logs = shard.logs();
     MetricStore metrics = shard.metrics();
-    ProfileStore profiles = shard.profiles();
     return new QuotaUse(
         metrics.tenants().stream()
             .filter(ShardMap::isRouted)
             .collect(Collectors.toMap(tenant -> tenant, metrics::seriesUse)),
-        sizes(traces.tenants(), limits.traces(), name -> traces.partitionSizes(name)),
-        sizes(logs.tenants(), limits.logs(), name -> logs.partitionSizes(name)),
-        sizes(metrics.tenants(), limits.metrics(), metrics::blockSizes),
-        sizes(profiles.tenants(), limits.profiles(), name -> profiles.partitionSizes(name)));
+        Maps.toMap(List.of(Signal.values()), signal -> sizes(shard, signal, limits.of(signal))));
   }
 
   private static Map<String, List<UnitSize>> sizes(
-      Collection<String> tenants,
-      Map<String, Long> limits,
-      Function<String, List<UnitSize>> units) {
-    return tenants.stream()
+      LocalShard shard, Signal signal, Map<String, Long> limits) {
+    Function<String, List<UnitSize>> units =
+        shard.read(signal, pages -> pages::partitionSizes, metrics -> metrics::blockSizes);
+    return shard.tenants(signal).stream()
         .filter(tenant -> TenantValues.of(limits, tenant).isPresent())
         .collect(Collectors.toMap(tenant -> tenant, units));
   }

@@ -1,27 +1,54 @@
 package io.heliograph.query.usage;
 
+import com.google.common.collect.Maps;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.SeriesUse;
 import io.heliograph.storage.TenantValues;
 import io.heliograph.storage.UnitSize;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * One shard's use of the limits that apply to all shards together, by tenant. Immutable.
  *
- * @param traces the partitions of each tenant that has a size limit; likewise the other signals
+ * @param sizes the partitions or blocks of each tenant that has a size limit
  */
 public record QuotaUse(
-    Map<String, SeriesUse> series,
-    Map<String, List<UnitSize>> traces,
-    Map<String, List<UnitSize>> logs,
-    Map<String, List<UnitSize>> metrics,
-    Map<String, List<UnitSize>> profiles) {
+    Map<String, SeriesUse> series, Map<Signal, Map<String, List<UnitSize>>> sizes) {
+
+  public Map<String, List<UnitSize>> sizesOf(Signal signal) {
+    return sizes.getOrDefault(signal, Map.of());
+  }
 
   /** The settings of each signal's size limits by tenant; see {@link TenantValues}. */
-  public record SizeLimits(
-      Map<String, Long> traces,
-      Map<String, Long> logs,
-      Map<String, Long> metrics,
-      Map<String, Long> profiles) {}
+  public record SizeLimits(Map<Signal, Map<String, Long>> bySignal) {
+
+    /** For a caller that names each signal. */
+    public SizeLimits(
+        Map<String, Long> traces,
+        Map<String, Long> logs,
+        Map<String, Long> metrics,
+        Map<String, Long> profiles) {
+      this(
+          Map.of(
+              Signal.TRACES,
+              traces,
+              Signal.LOGS,
+              logs,
+              Signal.METRICS,
+              metrics,
+              Signal.PROFILES,
+              profiles));
+    }
+
+    /** The limits that a function returns for each signal. */
+    public static SizeLimits from(Function<Signal, Map<String, Long>> limits) {
+      return new SizeLimits(Maps.toMap(List.of(Signal.values()), limits::apply));
+    }
+
+    public Map<String, Long> of(Signal signal) {
+      return bySignal.getOrDefault(signal, Map.of());
+    }
+  }
 }

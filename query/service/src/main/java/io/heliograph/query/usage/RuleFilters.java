@@ -2,6 +2,7 @@ package io.heliograph.query.usage;
 
 import static io.heliograph.syntax.Literals.quoted;
 
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.wire.trace.OtherNames;
 import java.util.List;
@@ -17,16 +18,16 @@ final class RuleFilters {
 
   private RuleFilters() {}
 
-  static String service(String signal, String service) {
-    if (signal.equals(StoredUsage.PROFILES)) {
+  static String service(Signal signal, String service) {
+    if (signal == Signal.PROFILES) {
       return "";
     }
     boolean isUnknown = service.equals(PageUsage.UNKNOWN_SERVICE);
-    if (signal.equals(StoredUsage.TRACES)) {
+    if (signal == Signal.TRACES) {
       return "{ " + spansOf(service) + " }";
     }
     // In PromQL, a missing label is empty, and one matcher must require a value.
-    return isUnknown && signal.equals(StoredUsage.METRICS)
+    return isUnknown && signal == Signal.METRICS
         ? "{__name__=~\".+\", service_name=~\"|" + service + "\"}"
         : "{service_name=" + quoted(service) + "}";
   }

@@ -1,6 +1,10 @@
 package io.heliograph.query.usage;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Maps;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.query.call.Call;
@@ -16,54 +20,62 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.storage.usage.PageUsageReader;
 import io.heliograph.storage.view.StorageTotals;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads the storage usage of all shards, and sums it. */
 public final class ShardUsage {
 
-  /** A tenant's usage in a time range, and its totals. */
-  record InRange(
-      PageUsage traces, PageUsage logs, SeriesUsage metrics, Totals totals, PageUsage profiles) {
+  /**
+   * A tenant's usage in a time range, and its totals.
+   *
+   * @param pages of each signal that is stored in pages
+   */
+  public record InRange(Map<Signal, PageUsage> pages, SeriesUsage metrics, Totals totals) {
+
+    public PageUsage pagesOf(Signal signal) {
+      return requireNonNull(pages.get(signal), signal.label());
+    }
 
     InRange plus(InRange other) {
       return new InRange(
-          traces.plus(other.traces),
-          logs.plus(other.logs),
+          sum(pages, other.pages, PageUsage::plus),
           metrics.plus(other.metrics),
-          totals.plus(other.totals),
-          profiles.plus(other.profiles));
+          totals.plus(other.totals));
+    }
+  }
+
+  /**
+   * A tenant's stored data of one signal.
+   *
+   * @param series 0 except for metrics
+   */
+  public record Stored(long items, long sizeBytes, long series) {
+
+    Stored plus(Stored other) {
+      return new Stored(items + other.items, sizeBytes + other.sizeBytes, series + other.series);
     }
   }
 
   /** The totals of a tenant's stored data. */
-  record Totals(
-      StorageTotals traces,
-      StorageTotals logs,
-      SeriesUsage.Amount metrics,
-      StorageTotals profiles) {
+  public record Totals(Map<Signal, Stored> bySignal) {
 
-    static final Totals NONE =
-        new Totals(
-            StorageTotals.NONE,
-            StorageTotals.NONE,
-            new SeriesUsage.Amount(0, 0, 0),
-            StorageTotals.NONE);
+    static final Totals NONE = new Totals(Map.of());
 
-    Totals {
-      // An older shard omits the profiles, and their times then read as 1970.
-      profiles = profiles.rows() == 0 && profiles.partitions() == 0 ? StorageTotals.NONE : profiles;
+    public Stored of(Signal signal) {
+      return bySignal.getOrDefault(signal, new Stored(0, 0, 0));
     }
 
     Totals plus(Totals other) {
-      return new Totals(
-          traces.plus(other.traces),
-          logs.plus(other.logs),
-          metrics.plus(other.metrics),
-          profiles.plus(other.profiles));
+      return new Totals(sum(bySignal, other.bySignal, Stored::plus));
     }
   }
 
@@ -96,6 +108,13 @@ public final class ShardUsage {
 
   private ShardUsage() {}
 
+  private static <T> Map<Signal, T> sum(
+      Map<Signal, T> one, Map<Signal, T> other, BinaryOperator<T> plus) {
+    Map<Signal, T> sum = new HashMap<>(one);
+    other.forEach((signal, value) -> sum.merge(signal, value, plus));
+    return sum;
+  }
+
   static InRange inRange(Shards shards, Call call, TimeRange range) {
     InRange sum =
         shards.all(call, USAGE, range).values().stream().reduce(InRange::plus).orElseThrow();
@@ -103,7 +122,7 @@ public final class ShardUsage {
       return sum;
     }
     Set<String> read = readAnywhere(shards, call, new Names(sum.metrics.unread().keySet()));
-    return new InRange(sum.traces, sum.logs, sum.metrics.withRead(read), sum.totals, sum.profiles);
+    return new InRange(sum.pages, sum.metrics.withRead(read), sum.totals);
   }
 
   private static InRange inRange(LocalShard shard, Call call, TimeRange range) {
@@ -113,13 +132,34 @@ public final class ShardUsage {
         shard
             .metrics()
             .usage(all, range.startUnixNanos(), range.endUnixNanos(), StoredUsage::service, budget);
-    PageUsage profiles = shard.profiles().usage(all, range, budget);
     return ParallelParts.both(
         budget,
-        () -> shard.traces().usage(all, range, PageUsageReader.SAMPLED_PAGES, budget),
-        () -> shard.logs().usage(all, range, PageUsageReader.SAMPLED_PAGES, budget),
-        (traces, logs) ->
-            new InRange(traces, logs, metrics, totals(shard, call.tenant()), profiles));
+        () -> pages(shard, call, range, signal -> signal == Signal.TRACES),
+        () -> pages(shard, call, range, signal -> signal != Signal.TRACES),
+        (traces, others) ->
+            new InRange(
+                sum(traces, others, PageUsage::plus), metrics, totals(shard, call.tenant())));
+  }
+
+  private static Map<Signal, PageUsage> pages(
+      LocalShard shard, Call call, TimeRange range, Predicate<Signal> isWanted) {
+    TenantScope all = TenantScope.all(call.tenant());
+    SearchBudget budget = call.budget();
+    Map<Signal, PageUsage> usage = new EnumMap<>(Signal.class);
+    for (Signal signal : Stream.of(Signal.values()).filter(isWanted).toList()) {
+      Optional<PageUsage> found =
+          switch (signal) {
+            case TRACES ->
+                Optional.of(
+                    shard.traces().usage(all, range, PageUsageReader.SAMPLED_PAGES, budget));
+            case LOGS ->
+                Optional.of(shard.logs().usage(all, range, PageUsageReader.SAMPLED_PAGES, budget));
+            case METRICS -> Optional.empty();
+            case PROFILES -> Optional.of(shard.profiles().usage(all, range, budget));
+          };
+      found.ifPresent(pages -> usage.put(signal, pages));
+    }
+    return usage;
   }
 
   /** A query reads from one replica of each shard, so every replica is queried, one per round. */
@@ -155,10 +195,8 @@ public final class ShardUsage {
   }
 
   private static Tenants tenants(LocalShard shard, Call call) {
-    Set<String> names = new HashSet<>(shard.traces().tenants());
-    names.addAll(shard.logs().tenants());
-    names.addAll(shard.metrics().tenants());
-    names.addAll(shard.profiles().tenants());
+    Set<String> names = new HashSet<>();
+    Stream.of(Signal.values()).map(shard::tenants).forEach(names::addAll);
     Map<String, Totals> totals = new HashMap<>();
     for (String tenant : names) {
       call.budget().checkTime();
@@ -168,14 +206,23 @@ public final class ShardUsage {
   }
 
   private static Totals totals(LocalShard shard, String tenant) {
-    MetricStoreStatistics points = shard.metrics().statistics(tenant);
     return new Totals(
-        shard.traces().storageTotals(tenant),
-        shard.logs().storageTotals(tenant),
-        new SeriesUsage.Amount(
-            shard.metrics().activeSeries(tenant),
-            points.blockPoints() + points.headPoints(),
-            points.blockBytes()),
-        shard.profiles().storageTotals(tenant));
+        Maps.toMap(List.of(Signal.values()), signal -> stored(shard, signal, tenant)));
+  }
+
+  private static Stored stored(LocalShard shard, Signal signal, String tenant) {
+    return shard.read(
+        signal,
+        pages -> {
+          StorageTotals rows = pages.storageTotals(tenant);
+          return new Stored(rows.rows(), rows.sizeBytes(), 0);
+        },
+        metrics -> {
+          MetricStoreStatistics points = metrics.statistics(tenant);
+          return new Stored(
+              points.blockPoints() + points.headPoints(),
+              points.blockBytes(),
+              metrics.activeSeries(tenant));
+        });
   }
 }

@@ -9,6 +9,7 @@ import io.heliograph.api.v1.ServiceUsage;
 import io.heliograph.api.v1.SignalUsage;
 import io.heliograph.api.v1.UnreadMetrics;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.series.OtlpBytes;
@@ -26,11 +27,6 @@ import java.util.Set;
 
 /** Combines the stores' usage reports for a time range. Confined to one thread. */
 final class StoredUsage {
-
-  static final String TRACES = "traces";
-  static final String LOGS = "logs";
-  static final String METRICS = "metrics";
-  static final String PROFILES = "profiles";
 
   private static final Comparator<ServiceUsage> LARGEST_SERVICE =
       Comparator.comparingLong((ServiceUsage one) -> -sum(one.getSignalsList()).getSizeBytes())
@@ -79,7 +75,7 @@ final class StoredUsage {
     response
         .addAllOperations(operations.largestOperations(limit))
         .setOperationCount(operations.count());
-    add(TRACES, usage, operations.isCounted());
+    add(Signal.TRACES.label(), usage, operations.isCounted());
   }
 
   void addLogs(PageUsage usage, List<MessagePattern> summaries) {
@@ -87,13 +83,13 @@ final class StoredUsage {
     response
         .addAllLogPatterns(patterns.largestPatterns(limit))
         .setLogPatternCount(patterns.count());
-    add(LOGS, usage, patterns.isCounted());
+    add(Signal.LOGS.label(), usage, patterns.isCounted());
   }
 
   /** Most servers get no profiles, so they are listed only if there are any. */
   void addProfiles(PageUsage usage) {
     if (usage.services().stream().anyMatch(service -> service.rows() > 0)) {
-      SignalUsage all = add(PROFILES, usage);
+      SignalUsage all = add(Signal.PROFILES.label(), usage);
       if (all.getSizeBytes() > 0 && usage.sampledPages() < usage.pages()) {
         estimates.add(
             "Bytes per service for profiles are extrapolated from %d of %d pages."
@@ -164,7 +160,7 @@ final class StoredUsage {
   void add(SeriesUsage usage) {
     List<SignalUsage> parts = new ArrayList<>();
     usage.services().forEach((name, amount) -> parts.add(add(name, signal(amount))));
-    SignalUsage all = sum(parts).setSignal(METRICS).build();
+    SignalUsage all = sum(parts).setSignal(Signal.METRICS.label()).build();
     response
         .addSignals(all)
         .setUnreadMetrics(unread(usage))
@@ -225,8 +221,8 @@ final class StoredUsage {
     return usage;
   }
 
-  static SignalUsage signal(SeriesUsage.Amount amount) {
-    return signal(METRICS, amount.points(), amount.sizeBytes(), amount.series());
+  private static SignalUsage signal(SeriesUsage.Amount amount) {
+    return signal(Signal.METRICS.label(), amount.points(), amount.sizeBytes(), amount.series());
   }
 
   static SignalUsage signal(String signal, long items, long sizeBytes, long series) {
@@ -267,7 +263,8 @@ final class StoredUsage {
 
   private static ServiceUsage withFilters(ServiceUsage.Builder service) {
     for (SignalUsage.Builder signal : service.getSignalsBuilderList()) {
-      signal.setFilter(RuleFilters.service(signal.getSignal(), service.getService()));
+      signal.setFilter(
+          RuleFilters.service(Signal.ofLabel(signal.getSignal()), service.getService()));
     }
     return service.build();
   }

@@ -1,7 +1,9 @@
 package io.heliograph.query.usage;
 
 import io.heliograph.api.v1.RedactionCount;
+import io.heliograph.ingestlog.Signal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The server's figures on tenants, other than their stored data. Thread-safe. */
@@ -20,13 +22,7 @@ public interface TenantAccounts {
 
   /** A tenant's limits on ingest and storage; 0 where it has no limit of its own. */
   record Limits(
-      long bytesPerSecond,
-      long itemsPerSecond,
-      long series,
-      long tracesBytes,
-      long logsBytes,
-      long metricsBytes,
-      long profilesBytes) {}
+      long bytesPerSecond, long itemsPerSecond, long series, Map<Signal, Long> sizesBytes) {}
 
   /** When the server started. */
   long startUnixNanos();

@@ -4,11 +4,11 @@ import io.heliograph.api.v1.GetUsageRequest;
 import io.heliograph.api.v1.GetUsageResponse;
 import io.heliograph.api.v1.ListTenantUsageResponse;
 import io.heliograph.api.v1.RedactionCount;
-import io.heliograph.api.v1.SignalUsage;
 import io.heliograph.api.v1.TenantActivity;
 import io.heliograph.api.v1.TenantLimit;
 import io.heliograph.api.v1.TenantUsage;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -19,7 +19,6 @@ import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.view.StorageTotals;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.catalogue.SpanChoice;
@@ -58,10 +57,23 @@ public final class UsageReports {
     SearchBudget budget = call.budget();
     ShardUsage.InRange usage = ShardUsage.inRange(shards, call, range);
     SpanChoice allSpans = SpanChoice.of(Optional.empty(), Optional.empty());
-    stored.addTraces(usage.traces(), orNone(() -> operations(call, allSpans, range)));
-    stored.addLogs(usage.logs(), orNone(() -> new Logs(shards).allPatterns(call, range)));
-    stored.add(usage.metrics());
-    stored.addProfiles(usage.profiles());
+    for (Signal signal : Signal.values()) {
+      Runnable add =
+          switch (signal) {
+            case TRACES ->
+                () ->
+                    stored.addTraces(
+                        usage.pagesOf(signal), orNone(() -> operations(call, allSpans, range)));
+            case LOGS ->
+                () ->
+                    stored.addLogs(
+                        usage.pagesOf(signal),
+                        orNone(() -> new Logs(shards).allPatterns(call, range)));
+            case METRICS -> () -> stored.add(usage.metrics());
+            case PROFILES -> () -> stored.addProfiles(usage.pagesOf(signal));
+          };
+      add.run();
+    }
     return stored
         .finish()
         .addAllLimits(limits(tenant, usage.totals()))
@@ -94,7 +106,8 @@ public final class UsageReports {
     TenantAccounts.Limits limits = accounts.limits(tenant);
     TenantAccounts.Received sent = accounts.received(tenant);
     QueryRateLimiter.QueryCounts queryCounts = rates.of(tenant);
-    return Stream.of(
+    Stream<Optional<TenantLimit>> others =
+        Stream.of(
             limit(
                 TenantLimit.Kind.KIND_BYTES_PER_SECOND,
                 limits.bytesPerSecond(),
@@ -110,25 +123,24 @@ public final class UsageReports {
             limit(
                 TenantLimit.Kind.KIND_SERIES,
                 limits.series(),
-                () -> (double) stored.metrics().series()),
-            limit(
-                TenantLimit.Kind.KIND_TRACES_BYTES,
-                limits.tracesBytes(),
-                () -> (double) stored.traces().sizeBytes()),
-            limit(
-                TenantLimit.Kind.KIND_LOGS_BYTES,
-                limits.logsBytes(),
-                () -> (double) stored.logs().sizeBytes()),
-            limit(
-                TenantLimit.Kind.KIND_METRICS_BYTES,
-                limits.metricsBytes(),
-                () -> (double) stored.metrics().sizeBytes()),
-            limit(
-                TenantLimit.Kind.KIND_PROFILES_BYTES,
-                limits.profilesBytes(),
-                () -> (double) stored.profiles().sizeBytes()))
-        .flatMap(Optional::stream)
-        .toList();
+                () -> (double) stored.of(Signal.METRICS).series()));
+    Stream<Optional<TenantLimit>> ofSizes =
+        Stream.of(Signal.values())
+            .map(signal ->
+                limit(
+                    sizeLimit(signal),
+                    limits.sizesBytes().getOrDefault(signal, 0L),
+                    () -> (double) stored.of(signal).sizeBytes()));
+    return Stream.concat(others, ofSizes).flatMap(Optional::stream).toList();
+  }
+
+  private static TenantLimit.Kind sizeLimit(Signal signal) {
+    return switch (signal) {
+      case TRACES -> TenantLimit.Kind.KIND_TRACES_BYTES;
+      case LOGS -> TenantLimit.Kind.KIND_LOGS_BYTES;
+      case METRICS -> TenantLimit.Kind.KIND_METRICS_BYTES;
+      case PROFILES -> TenantLimit.Kind.KIND_PROFILES_BYTES;
+    };
   }
 
   private static Optional<TenantLimit> limit(
@@ -164,22 +176,17 @@ public final class UsageReports {
         ListTenantUsageResponse.newBuilder().setStartUnixNano(accounts.startUnixNanos());
     for (String name : names) {
       ShardUsage.Totals totals = stored.getOrDefault(name, ShardUsage.Totals.NONE);
-      response.addTenants(
-          TenantUsage.newBuilder()
-              .setTenant(name)
-              .addSignals(storedTotals(StoredUsage.TRACES, totals.traces()))
-              .addSignals(storedTotals(StoredUsage.LOGS, totals.logs()))
-              .addSignals(StoredUsage.signal(totals.metrics()))
-              .addAllSignals(
-                  totals.profiles().rows() == 0
-                      ? List.of()
-                      : List.of(storedTotals(StoredUsage.PROFILES, totals.profiles())))
-              .setActivity(activity(name)));
+      TenantUsage.Builder tenant =
+          response.addTenantsBuilder().setTenant(name).setActivity(activity(name));
+      for (Signal signal : Signal.values()) {
+        ShardUsage.Stored data = totals.of(signal);
+        // Most servers get no profiles, so they are listed only if there are any.
+        if (signal != Signal.PROFILES || data.items() > 0) {
+          tenant.addSignals(
+              StoredUsage.signal(signal.label(), data.items(), data.sizeBytes(), data.series()));
+        }
+      }
     }
     return response.build();
-  }
-
-  private static SignalUsage storedTotals(String signal, StorageTotals storedTotals) {
-    return StoredUsage.signal(signal, storedTotals.rows(), storedTotals.sizeBytes(), 0);
   }
 }

@@ -142,9 +142,7 @@ class EstimatorTest {
   void deletion_discardsTheEstimate_evenInAnExactStep() {
     var _ = run(ACCURACY_ESTIMATE);
     long lastStep = START + 99 * STEP;
-    ChangedStore.TRACES
-        .tracker(fixture.shards().local())
-        .removed(QueryFixture.TENANT, lastStep, lastStep);
+    fixture.shards().local().traces().changes().removed(QueryFixture.TENANT, lastStep, lastStep);
 
     var _ = run(ACCURACY_REFINE);
 
@@ -224,8 +222,8 @@ class EstimatorTest {
     }
 
     @Override
-    public ChangedStore store() {
-      return ChangedStore.TRACES;
+    public Signal store() {
+      return Signal.TRACES;
     }
 
     @Override

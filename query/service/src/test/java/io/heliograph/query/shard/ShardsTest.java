@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ImmutableList;
-import io.heliograph.api.v1.QueryTraceMetricsRequest;
-import io.heliograph.api.v1.QueryTraceMetricsResponse;
-import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
@@ -20,7 +17,6 @@ import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.CallShards.Policy;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.shard.transport.Replica;
-import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.nio.file.Path;
@@ -65,6 +61,13 @@ class ShardsTest {
   private final ShardCall<String, String> change =
       ShardCall.of("change", String.class, String.class, run.part()).mutating();
 
+  private final ShardCall<String, String> release =
+      ShardCall.of("release", String.class, String.class, (_, _, _) -> "current");
+
+  private final ShardCall<String, String> previousRelease =
+      ShardCall.of("release", String.class, String.class, (_, _, _) -> "previous")
+          .forPreviousRelease();
+
   private final class Snapshot implements AutoCloseable {
     int sum;
 
@@ -107,7 +110,11 @@ class ShardsTest {
   void start(@TempDir Path directory) {
     cluster =
         new ShardedFixture(
-            directory, 3, 2, List.of(run, change, session, add, count), (_, _) -> {});
+            directory,
+            3,
+            2,
+            List.of(run, change, previousRelease, release, session, add, count),
+            (_, _) -> {});
     shards = cluster.front().shards();
     // The first replica of each shard is preferred.
     ALL.forEach(shard -> cluster.replicas(shard).getFirst().inZone(true));
@@ -151,17 +158,35 @@ class ShardsTest {
   }
 
   @Test
-  void scope_reaches_each_shard_under_a_method_name_that_releases_reject() {
+  void scope_reaches_each_shard() {
     part = (_, call, _) -> call.scope().key();
     TenantScope scope =
         new TenantScope("desk", ServiceScope.of(List.of("rates"), List.of("swap-*")));
     Call call = new Call(scope, call(Policy.COMPLETE).budget());
 
     assertThat(shards.all(call, run, "").values()).hasSize(3).containsOnly(scope.key());
+  }
 
-    cluster.startWithout(1, "run");
-    assertThatThrownBy(() -> shards.all(call, run, ""))
-        .hasMessageContaining("unknown method scoped:run");
+  @Test
+  void older_shard_is_missing_until_the_upgrade_is_finished() {
+    cluster.startWithout(1, "run", "change");
+    String reason = "it runs an older release than this server; finish the upgrade";
+
+    Call partial = call(Policy.PARTIAL);
+    assertThat(shards.all(partial, run, "s").values()).containsExactly("s0", "s2");
+    assertThat(partial.shards().warnings()).singleElement().asString().contains("shard 1", reason);
+    assertThatThrownBy(() -> shards.all(call(Policy.COMPLETE), run, ""))
+        .hasMessageContaining(reason);
+    assertThatThrownBy(() -> shards.one(call(Policy.COMPLETE), 1, change, ""))
+        .hasMessageContaining(reason);
+  }
+
+  /** A shard server sends the same names as a front server of the previous release. */
+  @Test
+  void changed_method_has_a_form_for_each_release() {
+    assertThat(shards.one(call(Policy.COMPLETE), 1, release, "")).contains("current");
+    assertThat(cluster.replica(2, 0).shards().one(call(Policy.COMPLETE), 1, release, ""))
+        .contains("previous");
   }
 
   @Test
@@ -208,56 +233,6 @@ class ShardsTest {
     assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 1, run, ""))
         .extracting(Warning::of)
         .isEqualTo(reworded);
-  }
-
-  @Test
-  void release_without_intervals_fails_the_call_with_advice() {
-    part =
-        (_, _, _) -> {
-          throw ApiErrors.invalid(
-              "query", "1:7: unexpected 'interval' in query (expected: { or a function of spans)");
-        };
-
-    assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 2, run, ""))
-        .hasMessage(
-            "FAILED_PRECONDITION: a server of shard 2 runs a release without TraceQL intervals; upgrade it");
-  }
-
-  @Test
-  void release_without_weights_counts_stored_spans_and_says_so() {
-    part =
-        (_, _, _) -> {
-          throw ApiErrors.invalid("query", "the hint extrapolate=true is not supported");
-        };
-    var request =
-        QueryTraceMetricsRequest.newBuilder().setQuery("{ } | rate() with (extrapolate=true)");
-
-    QueryTraceMetricsResponse response =
-        WeightedQueries.execute(
-            request.build(),
-            sent -> {
-              if (sent.getQuery().contains("extrapolate=true")) {
-                var _ = shards.one(call(Policy.PARTIAL), 2, run, "");
-              }
-              return QueryTraceMetricsResponse.getDefaultInstance();
-            });
-
-    assertThat(response.getStatistics().getSampling())
-        .isEqualTo(SamplingStatus.SAMPLING_STATUS_UNSUPPORTED);
-  }
-
-  @Test
-  void release_without_buckets_fails_the_call_with_advice() {
-    part =
-        (_, _, _) -> {
-          throw ApiErrors.invalid(
-              "query",
-              "1:29: unexpected 'bucket' in field expression (expected: a field such as span:name, or a value)");
-        };
-
-    assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 2, run, ""))
-        .hasMessage(
-            "FAILED_PRECONDITION: a server of shard 2 runs a release without TraceQL 'bucket'; upgrade it");
   }
 
   @Test

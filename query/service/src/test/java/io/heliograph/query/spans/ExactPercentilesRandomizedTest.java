@@ -18,7 +18,6 @@ import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.base.warning.Warning;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.traceql.SpanWindows;
@@ -180,26 +179,6 @@ class ExactPercentilesRandomizedTest {
               windows,
               _ -> EndedSpanScan.Late.NONE);
     }
-  }
-
-  @Test
-  void shardOfAnOlderRelease_givesEstimatesWithAWarning() {
-    var request = request("{ }" + FUNCTION + HINT, 0);
-    both.cluster.startWithout(1, "traces.metricsPass", "traces.windowsPass");
-
-    var response = both.actual.queryTraceMetrics(request);
-
-    checkEstimate(response);
-    assertThat(response.getStatistics().getComplete()).isFalse();
-    assertThat(response.getStatistics().getWarningsList())
-        .singleElement()
-        .asString()
-        .contains("not exact", "older release");
-    MetricSteps window = MetricSteps.windows(BASE_UNIX_NANOS + RANGE_NANOS, 1, 1, RANGE_NANOS);
-    assertThat(Warning.texts(windows(both.cluster.front(), window).warnings()))
-        .isEqualTo(response.getStatistics().getWarningsList());
-    both.cluster.startWithout(1);
-    check(both.actual.queryTraceMetrics(request), 0, _ -> true);
   }
 
   @Test

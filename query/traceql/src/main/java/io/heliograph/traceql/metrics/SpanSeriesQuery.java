@@ -72,7 +72,6 @@ public final class SpanSeriesQuery {
     Counting counting = Counting.of(query);
     ConditionCompiler conditions = new ConditionCompiler(new Sources());
     Map<MetricExpr.OfSpans, SpanFunction> functions = new LinkedHashMap<>();
-    // Only these queries can extend their partial results, because older shards reject them.
     boolean retainsValues = hasIntervals(query.expression()) && isExact(query);
     var exemplars = new ExemplarSampler.Limits(exemplarsMax, exemplarSeries(query));
     if (steps.areWindows()) {

@@ -57,7 +57,7 @@ public final class WeightedSteps {
     other.found.get(from, from + taken.count()).stream().forEach(step -> found.set(to + step));
   }
 
-  /** Must end a partial result. Releases up to 064b7a6 neither write nor read this part. */
+  /** Must end a partial result, because it writes nothing if there are no such steps. */
   void encode(ByteOutput out) {
     if (!isEmpty()) {
       out.byteString(found.toByteArray());

@@ -1,5 +1,6 @@
 package io.heliograph.server.ingest;
 
+import com.google.common.collect.Maps;
 import io.heliograph.api.v1.RedactionCount;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStoreConfig;
@@ -43,9 +44,7 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
   private final RecentTenants<Counts> counts;
   private final Map<String, Long> byteRates;
   private final Map<String, Integer> itemRates;
-  private final Retention traces;
-  private final Retention logs;
-  private final Retention profiles;
+  private final Map<Signal, Retention> retention;
   private final MetricStoreConfig metrics;
 
   public TenantIngestUsage(
@@ -56,9 +55,8 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
     this.counts = new RecentTenants<>(() -> new Counts(nanoTime.getAsLong()));
     this.byteRates = settings.tenantSizesBytes(ConfigKey.LIMITS_BYTES);
     this.itemRates = settings.tenantCounts(ConfigKey.LIMITS_ITEMS);
-    this.traces = StoreConfigs.retention(settings, Signal.TRACES);
-    this.logs = StoreConfigs.retention(settings, Signal.LOGS);
-    this.profiles = StoreConfigs.retention(settings, Signal.PROFILES);
+    this.retention =
+        Maps.toMap(List.of(Signal.values()), signal -> StoreConfigs.retention(settings, signal));
     this.metrics = StoreConfigs.metrics(settings);
   }
 
@@ -110,10 +108,7 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
         rate(byteRates, tenant),
         rate(itemRates, tenant),
         metrics.maxSeriesOf(tenant).orElse(metrics.capacity().limit()),
-        sizeBytes(traces, tenant),
-        sizeBytes(logs, tenant),
-        sizeBytes(metrics.retention(), tenant),
-        sizeBytes(profiles, tenant));
+        Maps.transformValues(retention, ofSignal -> sizeBytes(ofSignal, tenant)));
   }
 
   /** The server's own tenants are not written through the receiver. */

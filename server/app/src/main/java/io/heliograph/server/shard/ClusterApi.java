@@ -15,6 +15,7 @@ import io.heliograph.api.v1.ShardEntry;
 import io.heliograph.api.v1.ShardPeriod;
 import io.heliograph.base.shard.Period;
 import io.heliograph.base.shard.Periods;
+import io.heliograph.base.shard.Route;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.UnixNanos;
@@ -24,6 +25,7 @@ import io.heliograph.server.config.Settings;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Implements {@code ClusterService}. Thread-safe. */
 public final class ClusterApi extends ClusterServiceGrpc.ClusterServiceImplBase {
@@ -104,7 +106,7 @@ public final class ClusterApi extends ClusterServiceGrpc.ClusterServiceImplBase 
   }
 
   static ShardEntry.State state(int shard, ShardMap map, long nowUnixNanos) {
-    List<Periods> signals = List.of(map.spans(), map.logs(), map.points(), map.profiles());
+    List<Periods> signals = Stream.of(Route.values()).map(route -> route.in(map)).toList();
     if (map.spans().all().getLast().shards().contains(shard)) {
       return signals.stream().allMatch(periods -> periods.at(nowUnixNanos).shards().contains(shard))
           ? ShardEntry.State.STATE_ACTIVE

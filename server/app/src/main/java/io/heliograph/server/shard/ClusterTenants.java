@@ -13,8 +13,8 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.query.usage.QuotaReads;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -48,17 +48,12 @@ final class ClusterTenants {
   }
 
   /** Writes the document if it differs. After a conflict, the next call tries again. */
-  void update(QuotaReads.Tenants tenants, DocumentChanges changes) throws InterruptedException {
+  void update(Map<Signal, Set<String>> tenants, DocumentChanges changes)
+      throws InterruptedException {
     ObjectNode next = JSON.createObjectNode();
     for (Signal signal : Signal.values()) {
-      Set<String> names =
-          switch (signal) {
-            case TRACES -> tenants.traces();
-            case LOGS -> tenants.logs();
-            case METRICS -> tenants.metrics();
-            case PROFILES -> tenants.profiles();
-          };
-      new TreeSet<>(names).forEach(next.putArray(signal.label())::add);
+      new TreeSet<>(tenants.getOrDefault(signal, Set.of()))
+          .forEach(next.putArray(signal.label())::add);
     }
     long version = version();
     if (!next.equals(read(version))) {

@@ -66,36 +66,22 @@ final class QuotaShares {
   /** The cutoffs for every shard. */
   static List<SizeCutoff> cutoffs(List<QuotaUse> uses, QuotaUse.SizeLimits limits) {
     return Stream.of(Signal.values())
-        .flatMap(signal -> cutoffs(signal, uses, limits(limits, signal)).stream())
+        .flatMap(signal -> cutoffs(signal, uses, limits.of(signal)).stream())
         .toList();
   }
 
   static Map<String, Long> limits(QuotaUse.SizeLimits limits, Signal signal) {
-    return switch (signal) {
-      case TRACES -> limits.traces();
-      case LOGS -> limits.logs();
-      case METRICS -> limits.metrics();
-      case PROFILES -> limits.profiles();
-    };
-  }
-
-  private static Map<String, List<UnitSize>> sizes(QuotaUse use, Signal signal) {
-    return switch (signal) {
-      case TRACES -> use.traces();
-      case LOGS -> use.logs();
-      case METRICS -> use.metrics();
-      case PROFILES -> use.profiles();
-    };
+    return limits.of(signal);
   }
 
   private static List<SizeCutoff> cutoffs(
       Signal signal, List<QuotaUse> uses, Map<String, Long> limits) {
     long slackNanos = signal == Signal.METRICS ? BLOCK_END_SLACK.toNanos() : 0;
     List<SizeCutoff> cutoffs = new ArrayList<>();
-    for (String tenant : tenants(uses, use -> sizes(use, signal))) {
+    for (String tenant : tenants(uses, use -> use.sizesOf(signal))) {
       List<UnitSize> units =
           uses.stream()
-              .flatMap(use -> sizes(use, signal).getOrDefault(tenant, List.of()).stream())
+              .flatMap(use -> use.sizesOf(signal).getOrDefault(tenant, List.of()).stream())
               .toList();
       cutoff(units, TenantValues.of(limits, tenant).orElse(Long.MAX_VALUE))
           .ifPresent(
@@ -108,7 +94,7 @@ final class QuotaShares {
   static List<StoredUnit<UnitSize>> units(List<QuotaUse> uses, Signal signal) {
     List<StoredUnit<UnitSize>> units = new ArrayList<>();
     for (QuotaUse use : uses) {
-      sizes(use, signal)
+      use.sizesOf(signal)
           .forEach((tenant, own) -> own.forEach(size -> units.add(unit(tenant, size))));
     }
     return units;

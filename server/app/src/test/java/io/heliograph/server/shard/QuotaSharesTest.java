@@ -79,9 +79,8 @@ class QuotaSharesTest {
   void shard_that_does_not_know_a_tenant_gets_a_part_of_its_limit() {
     List<QuotaUse> uses =
         List.of(
-            new QuotaUse(
-                Map.of("a", new SeriesUse(60, 0, 100)), Map.of(), Map.of(), Map.of(), Map.of()),
-            new QuotaUse(Map.of(), Map.of(), Map.of(), Map.of(), Map.of()));
+            new QuotaUse(Map.of("a", new SeriesUse(60, 0, 100)), Map.of()),
+            new QuotaUse(Map.of(), Map.of()));
 
     assertThat(QuotaShares.allowances(uses, _ -> 100))
         .containsExactly(
@@ -99,12 +98,11 @@ class QuotaSharesTest {
   }
 
   private static QuotaUse ofLogs(UnitSize... units) {
-    return new QuotaUse(Map.of(), Map.of(), Map.of("a", List.of(units)), Map.of(), Map.of());
+    return new QuotaUse(Map.of(), Map.of(Signal.LOGS, Map.of("a", List.of(units))));
   }
 
   private static List<SizeCutoff> cutoffs(long limitBytes, QuotaUse... uses) {
     return QuotaShares.cutoffs(
-        List.of(uses),
-        new QuotaUse.SizeLimits(Map.of(), Map.of("*", limitBytes), Map.of(), Map.of()));
+        List.of(uses), new QuotaUse.SizeLimits(Map.of(Signal.LOGS, Map.of("*", limitBytes))));
   }
 }

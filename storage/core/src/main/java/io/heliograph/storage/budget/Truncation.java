@@ -35,8 +35,8 @@ public record Truncation(long coveredFromUnixNanos) {
   }
 
   /**
-   * The truncation of a result for which only the warnings are known, such as that of an older
-   * shard. It covers nothing if a warning reports a limit.
+   * The truncation of a result for which only the warnings are known. It covers nothing if a
+   * warning reports a limit.
    */
   public static Optional<Truncation> of(Collection<Warning> warnings) {
     return warnings.stream().anyMatch(Truncation::isReason)

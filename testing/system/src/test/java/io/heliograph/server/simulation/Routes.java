@@ -16,11 +16,9 @@ import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.RpcPermission;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.server.ReflectedGrpc;
 import io.heliograph.server.TenantQuestions;
 import io.heliograph.server.TenantQuestions.Question;
-import io.heliograph.storage.budget.Truncation;
 import io.heliograph.testkit.otlp.OtlpValues;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -74,6 +72,10 @@ final class Routes {
   private static final Pattern LOOKUP =
       Pattern.compile(
           "\\$trace|\\$record|\"(id|name)\":|name=zebra|searchDepth|/(errors|hosts|slos|incidents|documents|metrics)/(?!correlated)\\w");
+
+  /** An error has only the texts of the warnings that caused it. */
+  private static final Pattern LIMIT =
+      Pattern.compile("limit exceeded|search was cancelled|not enough memory|search memory limit");
 
   /** After a gap in the log, a route without warnings reports an empty result with this error. */
   private static final String INCOMPLETE = ", but the search was incomplete";
@@ -196,9 +198,7 @@ final class Routes {
 
   /** A gap has no data that could have the text. Data that is unread or corrupt may have it. */
   private static boolean isEmptyInGap(String error) {
-    return error.contains(INCOMPLETE)
-        && !Truncation.isLimit(ApiWarnings.received(error, Map.of()))
-        && !error.contains("corrupt");
+    return error.contains(INCOMPLETE) && !LIMIT.matcher(error).find() && !error.contains("corrupt");
   }
 
   private String readAuditLog() {

@@ -3,10 +3,10 @@ package io.heliograph.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.profile.RequestEncoder;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.profile.ProfileInputs;
-import io.heliograph.base.profile.RequestEncoder;
 import io.heliograph.server.NumberedRequests;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.testkit.VirtualClock;

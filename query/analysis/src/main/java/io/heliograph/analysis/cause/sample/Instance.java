@@ -12,7 +12,6 @@ import java.util.List;
  *
  * @param id its {@code service.instance.id}
  * @param namespace empty once its service has the name that users see
- * @param environment like the components after it, empty from a shard of an earlier release
  */
 public record Instance(
     String service,

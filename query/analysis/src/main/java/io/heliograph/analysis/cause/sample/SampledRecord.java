@@ -10,8 +10,7 @@ import io.heliograph.storage.page.Bytes;
  * @param spanId 0 if it has none
  * @param template see {@link io.heliograph.logindex.pattern.MessageTemplates}; empty if the body is
  *     not a string
- * @param exception the message of its exception; empty if it has none, or its shard's release sends
- *     none
+ * @param exception the message of its exception; empty if it has none
  */
 public record SampledRecord(
     long unixNanos,

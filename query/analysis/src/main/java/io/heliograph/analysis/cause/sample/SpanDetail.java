@@ -1,8 +1,7 @@
 package io.heliograph.analysis.cause.sample;
 
 /**
- * The texts of a span that evidence compares and quotes. Those that it lacks are empty, as are all
- * those from a shard whose release does not send them.
+ * The texts of a span that evidence compares and quotes. Those that it lacks are empty.
  *
  * @param statement the normalized query of a database call
  * @param statusCode the error code of a failed or refused request's response: an HTTP status such

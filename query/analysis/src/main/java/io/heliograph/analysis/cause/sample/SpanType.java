@@ -10,8 +10,7 @@ import io.heliograph.tracestore.red.GraphNode;
  * @param peer the remote end that the span's attributes name, or {@link GraphNode#NONE}
  * @param isFailed whether the status is error
  * @param exception the type of the span's first exception, else its {@code error.type}, else empty
- * @param peerDetail see {@link io.heliograph.wire.trace.SpanPeer#detail}; empty from release
- *     6fe9f85
+ * @param peerDetail see {@link io.heliograph.wire.trace.SpanPeer#detail}
  */
 public record SpanType(
     Instance instance,

@@ -177,7 +177,7 @@ public final class LineFilters {
     return line(filter, _ -> NON_STRING);
   }
 
-  /** The index has the substrings of rendered lines. Older shards select every page for these. */
+  /** The index has the substrings of rendered lines. */
   private static Filter pages(Stage.LineFilter filter) {
     return line(
         filter,

@@ -49,6 +49,28 @@ public final class ShardCodecs {
     return and(new ShardCodecs(Map.of(type, mapped)));
   }
 
+  /** As {@link #via}, for a type that this server only sends. */
+  public <T, W> ShardCodecs writtenAs(Class<T> type, Class<W> sent, Function<T, W> to) {
+    return via(
+        type,
+        sent,
+        to,
+        _ -> {
+          throw new IllegalStateException("cannot read " + type.getName());
+        });
+  }
+
+  /** As {@link #via}, for a type that this server only receives. */
+  public <T, W> ShardCodecs readAs(Class<T> type, Class<W> sent, Function<W, T> from) {
+    return via(
+        type,
+        sent,
+        _ -> {
+          throw new IllegalStateException("cannot write " + type.getName());
+        },
+        from);
+  }
+
   /** Adds the types of {@code other}, which take precedence. */
   public ShardCodecs and(ShardCodecs other) {
     return new ShardCodecs(

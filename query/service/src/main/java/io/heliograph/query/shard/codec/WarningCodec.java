@@ -4,18 +4,16 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
-import io.heliograph.query.call.ApiWarnings;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Encodes warnings. Older servers expect a plain string wherever a message has a warning, but
- * ignore any bytes after the message. So a warning is written as its text, and the kinds follow the
- * whole message. For example, {@code Found(7, [a warning "too slow"])} becomes:
+ * Encodes warnings. A warning is written as its text, and the kinds follow the whole message. For
+ * example, {@code Found(7, [a warning "too slow"])} becomes:
  *
  * <pre>
- * length, 7, 1, "too slow"      the message, which every release reads
+ * length, 7, 1, "too slow"      the message
  * "too slow", "QUERY_LIMIT"     one pair per distinct warning
  * </pre>
  */
@@ -34,7 +32,8 @@ public final class WarningCodec {
   }
 
   public static Warning read(ByteInput in) {
-    return ApiWarnings.received(in.string(), KINDS.orElse(Map.of()));
+    String text = in.string();
+    return new Warning(KINDS.orElse(Map.of()).getOrDefault(text, WarningKind.OTHER), text);
   }
 
   /**

@@ -28,11 +28,16 @@ public final class ShardClient {
   private record Ranked(Replica replica, Replica.Health health, int rank) {}
 
   final ShardDirectory directory;
+  final String methodPrefix;
   final LongSupplier nanoTime;
   final Hedging hedging = new Hedging();
   private final Map<Integer, ShardTraffic> traffic = new ConcurrentHashMap<>();
 
-  public ShardClient(ShardDirectory directory, LongSupplier nanoTime) {
+  /**
+   * @param isFront whether this is a front server or a receiver, and not a shard server
+   */
+  public ShardClient(ShardDirectory directory, boolean isFront, LongSupplier nanoTime) {
+    this.methodPrefix = isFront ? ShardProtocol.VERSION : "";
     this.directory = directory;
     this.nanoTime = nanoTime;
   }

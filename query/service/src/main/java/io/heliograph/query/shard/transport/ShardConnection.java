@@ -146,7 +146,7 @@ public final class ShardConnection implements AutoCloseable {
     Duration time = Duration.ofNanos(Math.max(1, (long) (TIME_SHARE * timeLeft().toNanos())));
     ShardMap map = client.directory.map();
     return new ShardRequest(
-        ShardRequest.method(method, call.scope()),
+        client.methodPrefix + method,
         shard,
         call.tenant(),
         call.shards().policy(),

@@ -9,7 +9,6 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
-import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.CallFailure;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -17,7 +16,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,6 +23,22 @@ import java.util.Set;
 public final class ShardProtocol {
 
   public static final String SERVICE = "heliograph.internal.ShardService";
+
+  /**
+   * Starts the method name in each call of a front server or a receiver. Raise it with the first
+   * change of a method after a release.
+   *
+   * <p>A server ignores the components that it does not know. An older shard could thus run a
+   * deletion without a new restriction, and delete too much. It does not know "2:logs.delete",
+   * however, so it rejects the call before it runs anything.
+   *
+   * <p>Shard servers omit the version when they copy data from each other and from shard 0, because
+   * either side may be the newer one.
+   */
+  public static final String VERSION = "2:";
+
+  /** Ends the status of a server that lacks a method, or cannot decode a request. */
+  public static final String OUTDATED = "; upgrade this server";
 
   /** The size limit of a request or a partial result. */
   public static final int MESSAGE_BYTES_MAX = 256 << 20;
@@ -42,7 +56,6 @@ public final class ShardProtocol {
       MethodDescriptor.newBuilder(
               new Encoding<>(ReplicaReport.class), new Encoding<>(ReplicaReport.class))
           .setType(MethodDescriptor.MethodType.UNARY)
-          // Released servers call it by this name.
           .setFullMethodName(SERVICE + "/Roster")
           .build();
 
@@ -53,7 +66,7 @@ public final class ShardProtocol {
   private static final Metadata.Key<String> QUERY_FAILURE =
       Metadata.Key.of("x-heliograph-failure", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** The {@link WarningKind} of an exceeded budget. Releases up to 064b7a6 omit it. */
+  /** The {@link WarningKind} of an exceeded budget. */
   private static final Metadata.Key<String> WARNING_KIND =
       Metadata.Key.of("x-heliograph-warning-kind", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -98,16 +111,16 @@ public final class ShardProtocol {
   }
 
   private static Warning warning(String text, Metadata trailers) {
-    String kind = trailers.get(WARNING_KIND);
-    return kind == null
-        ? ApiWarnings.received(text, Map.of())
-        : WarningKind.named(kind).warning(text);
+    return WarningKind.named(String.valueOf(trailers.get(WARNING_KIND))).warning(text);
   }
 
   /** Describes the failure of a replica, with its cause, such as a refused connection. */
   static String describe(Status status) {
     String text =
         status.getDescription() == null ? status.getCode().name() : status.getDescription();
+    if (String.valueOf(status.getDescription()).endsWith(OUTDATED)) {
+      return "it runs an older release than this server; finish the upgrade";
+    }
     return status.getCause() == null
         ? text
         : text + ": " + Throwables.getRootCause(status.getCause()).getMessage();

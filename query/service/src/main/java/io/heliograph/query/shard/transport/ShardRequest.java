@@ -12,13 +12,15 @@ import java.util.Optional;
  * A request to a shard. Later rounds on the same stream use only the method, the share and the
  * body.
  *
+ * @param method its name, after {@link ShardProtocol#VERSION} if a front server or receiver calls
+ *     it
  * @param shard the shard that the caller expects at this address
  * @param required for each shard, the end of its log that a replica must have applied
  * @param limits the caller's limits, with the time that the shard has
  * @param share the fraction of the limits that the request may use
  * @param map the shard map as JSON; empty if the replica is known to have {@code mapVersion}
  * @param services the caller's {@linkplain ServiceScope#encode encoded} scope
- * @param attempt the rest of the caller's attempt; a server that predates attempts ignores it
+ * @param attempt the rest of the caller's attempt
  */
 @SuppressWarnings("ArrayRecordComponent") // The body is never compared or changed.
 public record ShardRequest(
@@ -34,18 +36,6 @@ public record ShardRequest(
     byte[] body,
     String services,
     Optional<Attempt> attempt) {
-  /** A server that predates scopes would ignore {@code services}, but rejects an unknown method. */
-  private static final String SCOPED = "scoped:";
-
-  /** The name under which a call with a scope requests a method. */
-  static String method(String name, TenantScope scope) {
-    return scope.isAll() ? name : SCOPED + name;
-  }
-
-  /** The name under which the method is registered. */
-  public String methodName() {
-    return method.startsWith(SCOPED) ? method.substring(SCOPED.length()) : method;
-  }
 
   public TenantScope scope() {
     return new TenantScope(tenant, ServiceScope.decode(services));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.api.v1.QueryStatistics;
-import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
@@ -14,10 +13,7 @@ import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.storage.budget.Truncation;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kinds between shards and in API messages. */
 class WarningKindsTest {
@@ -27,24 +23,16 @@ class WarningKindsTest {
           .map(kind -> kind.warning("search was cancelled " + kind))
           .toList();
 
-  record Part<W>(List<W> warnings, int count) {}
+  record Part(List<Warning> warnings, int count) {}
 
-  record Current(List<Part<Warning>> parts, String last) {}
-
-  record Released(List<Part<String>> parts, String last) {}
-
-  private static final ShardCodec<Current> CODEC = ShardCodecs.DEFAULT.of(Current.class);
-  private static final ShardCodec<Released> RELEASED =
-      new CodecDerivation(Map.of()).of(Released.class);
+  record Parts(List<Part> parts, String last) {}
 
   @Test
-  void shard_sendsEveryKind_andAReleaseReadsTheTexts() {
-    Current sent = new Current(List.of(new Part<>(ALL, 7)), "end");
-    byte[] bytes = CODEC.encode(sent);
+  void shard_sendsEveryKind() {
+    ShardCodec<Parts> codec = ShardCodecs.DEFAULT.of(Parts.class);
+    Parts sent = new Parts(List.of(new Part(ALL, 7)), "end");
 
-    assertThat(CODEC.decode(bytes)).isEqualTo(sent);
-    assertThat(RELEASED.read(new ByteInput(bytes)))
-        .isEqualTo(new Released(List.of(new Part<>(Warning.texts(ALL), 7)), "end"));
+    assertThat(codec.decode(codec.encode(sent))).isEqualTo(sent);
   }
 
   @Test
@@ -77,34 +65,5 @@ class WarningKindsTest {
     Warning warning = Warning.of(new CapacityExceededException("full")).prefixed("spans: ");
 
     assertThat(Truncation.of(List.of(warning))).contains(Truncation.NOTHING_COVERED);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          QUERY_LIMIT    | the search ended early: search row limit exceeded (9); narrow the query
-          QUERY_LIMIT    | search was cancelled
-          ATTEMPT_ENDED  | search attempt limit exceeded (no sample is available yet); ask for
-          ITEM_TOO_LARGE | trace 1f omitted: its spans exceed the search memory limit
-          DISTANT_SPANS  | traces lack any spans that start more than 10 minutes from the counted
-          SAMPLED        | counts are estimated from a sample of 5,000 records
-          SAMPLE_REDUCED | the sample was reduced, because reading it took too long
-          DATA_LOST      | corrupt ingest log: file 10
-          DATA_LOST      | no longer in the ingest log: frames 1 to 5
-          DEAD_LETTERED  | dead-lettered: file 10
-          INGEST_LIMIT   | cardinality limit reached: further metrics are affected
-          THINNED        | retention rules have removed some traces between 10:00 and 11:00
-          OUTSIDE_SCOPE  | the service cart is outside your scope, so its data is hidden
-          OTHER          | their series may also count spans that retention rules have removed
-          """)
-  void warningOfARelease_getsItsKindFromTheText(WarningKind kind, String text) {
-    byte[] bytes = RELEASED.encode(new Released(List.of(new Part<>(List.of(text), 1)), ""));
-
-    assertThat(CODEC.decode(bytes).parts().getFirst().warnings())
-        .containsExactly(kind.warning(text));
-    assertThat(ApiWarnings.of(QueryStatistics.newBuilder().addWarnings(text).build()))
-        .containsExactly(kind.warning(text));
   }
 }

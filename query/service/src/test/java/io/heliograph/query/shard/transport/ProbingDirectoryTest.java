@@ -141,7 +141,7 @@ class ProbingDirectoryTest implements ProbingDirectory.Owner {
 
     tickUntil(() -> health().equals(List.of(Health.READY, Health.READY, Health.BEHIND)));
 
-    assertThat(new ShardClient(directory, nanos::get).candidates(1, ""))
+    assertThat(new ShardClient(directory, true, nanos::get).candidates(1, ""))
         .extracting(Replica::name)
         .containsExactly("b", "a", "c");
   }
