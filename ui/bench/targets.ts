@@ -1,9 +1,7 @@
 import type { WaterfallTimes } from "../test/support/measure";
 
 /** Waterfall targets by span count: scrolling in frames per second, heap in MB, the rest in ms. */
-export const TARGETS: Readonly<
-  Record<number, Readonly<Partial<Record<keyof WaterfallTimes, number>>>>
-> = {
+const TARGETS: Readonly<Record<number, Readonly<Partial<Record<keyof WaterfallTimes, number>>>>> = {
   10_000: {
     firstRows: 200,
     interactive: 250,
@@ -48,8 +46,8 @@ const NAMES: Readonly<Record<keyof WaterfallTimes, readonly [name: string, unit:
   find: ["find", "ms"],
 };
 
-/** One measure of a trace, ready to be printed or kept. */
-export interface Figure {
+/** One measure of a trace, with its target. */
+interface Figure {
   readonly measure: string;
   readonly value: number;
   readonly unit: string;
