@@ -31,7 +31,7 @@ stub_clone() {
 #!/bin/sh
 here=$(dirname -- "$0")
 echo "$JAVA_HOME" >>"$here/builds"
-echo "$*" >"$here/last-build"
+echo "$*" | tee -a "$here/all-builds" >"$here/last-build"
 touch "$here/lib.jar"
 for module in server/app clients/demo clients/cli evaluation testing/kafka-brokers; do
   touch "$here/$module/target/unchecked/heliograph-$(basename "$module" | sed s/app/server/)-1.jar"
@@ -304,7 +304,8 @@ initial_heap_on() (
 )
 
 young_generation_is_enlarged_where_safe() {
-  [ "$(initial_heap_on 0-1 4 '')" = "-Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m" ] &&
+  [ "$(initial_heap_on 0-1 4 '')" = "-Xms96m -XX:NewSize=64m" ] &&
+    [ "$(use_machine 0-1 2 0::/ && HELIOGRAPH_JAVA_OPTS='' JDK_JAVA_OPTIONS='' JAVA_TOOL_OPTIONS='' collector_options | tail -n 1)" = -XX:MaxNewSize=170m ] &&
     [ "$(initial_heap_on 0-1 8 '')" = -Xms64m ] &&
     [ "$(initial_heap_on 0-1 1 '')" = -Xms64m ] &&
     [ "$(initial_heap_on 0-1 8 -Xmx80m)" = -Xms64m ]
@@ -498,8 +499,21 @@ soak_goes_on() {
 }
 test_that "soak reports the seed of a failed slice, and resumes after it" soak_goes_on
 
+# Gives the clone a history with the release v1, whose launcher does nothing.
+stub_release() (
+  mkdir "$work/release" && cd "$work/release" || exit
+  printf '#!/bin/sh\n' >heliograph
+  chmod +x heliograph
+  git init -q && git add heliograph
+  git -c user.name=test -c user.email=test@example.com commit -q -m release
+  git tag v1
+  mv .git "$work/clone/"
+  echo '## v1, January 2027' >"$work/clone/CHANGELOG.md"
+)
+
 soak_explores() {
   stub_clone
+  stub_release
   mkdir -p "$work/clone/proto/src/test"
   printf '%s\n' '  @FuzzTest' '  void reads(byte[] bytes) {' >"$work/clone/proto/src/test/AFuzzer.java"
   mkdir -p "$work/clone/target/released"
@@ -507,13 +521,14 @@ soak_explores() {
   printf '#!/bin/sh\nmkdir "$@"\n' >"$work/clone/testing/install-programs.sh"
   chmod +x "$work/clone/testing/install-programs.sh"
   set -- soak --simulations 0 --storage-kills 0 --kills 0 --power-losses 0 --zone-rounds 0
-  heliograph "$@" --seeds 2 --fuzz-seconds 0 && [ "$(builds)" = 2 ] &&
-    grep -q -e '-Dheliograph.test.seed=[0-9a-f]\{16\} -Dheliograph.test.long=true ' "$work/clone/last-build" &&
+  heliograph "$@" --seeds 2 --fuzz-seconds 0 && [ "$(builds)" = 3 ] &&
+    [ "$(grep -c -e '-Dheliograph.test.seed=[0-9a-f]\{16\} -Dheliograph.test.long=true ' "$work/clone/all-builds")" = 2 ] &&
+    grep -q -e '-Dit.test=RollingUpgradeIT .*upgradeFrom=.*/release-v1 ' "$work/clone/last-build" &&
     [ -d "$work/clone/target/programs" ] &&
-    heliograph "$@" --seeds 0 --fuzz-seconds 7 && [ "$(builds)" = 3 ] &&
+    heliograph "$@" --seeds 0 --fuzz-seconds 7 && [ "$(builds)" = 4 ] &&
     grep -q -e '-pl proto -am -Dtest=AFuzzer#reads .*max_duration=7s' "$work/clone/last-build"
 }
-test_that "soak runs the long tests with new seeds, and each fuzzer" soak_explores
+test_that "soak runs the long tests with new seeds, an upgrade from the last release, and each fuzzer" soak_explores
 
 soak_wants_numbers() {
   ! heliograph soak --kills many && grep -q "kills: 'many' (expected: a number)" "$work/stderr"
