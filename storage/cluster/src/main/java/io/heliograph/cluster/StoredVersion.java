@@ -38,7 +38,7 @@ public final class StoredVersion {
   public static StoredVersion open(Path directory, int atLeast) {
     Path file = directory.resolve("version");
     int saved = FORMAT.read(file, in -> in.u32()).orElse(ClusterVersion.PREVIOUS);
-    UnknownVersionException.check(file, saved, 1, ClusterVersion.CURRENT);
+    UnknownVersionException.checkNotNewer(file, saved, ClusterVersion.CURRENT);
     return new StoredVersion(file, saved, Math.max(saved, atLeast));
   }
 
