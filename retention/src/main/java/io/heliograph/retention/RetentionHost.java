@@ -43,21 +43,6 @@ public interface RetentionHost {
   /** A time that has passed even if the wall clock is wrong. Only this time makes data due. */
   long trustedUnixNanos();
 
-  /** The running servers of this shard that may be too old to apply decisions. */
-  default List<String> olderServers() {
-    return List.of();
-  }
-
-  /** Whether all running servers of this shard can execute decisions that contain LogQL. */
-  default boolean doAllRunLogql() {
-    return true;
-  }
-
-  /** Whether all running servers of this shard can restrict a rule for series to a scope. */
-  default boolean doAllMaskSeries() {
-    return true;
-  }
-
   /**
    * Waits until this server's stores have applied all acknowledged frames.
    *

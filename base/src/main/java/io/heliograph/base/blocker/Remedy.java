@@ -19,7 +19,6 @@ public enum Remedy {
       "keep the trace again or release it; thinning resumes after retention-rules.delay"),
   AWAIT_DELAY("leave it unchanged; thinning resumes within retention-rules.delay"),
   REPAIR_DOCUMENT("repair or delete it"),
-  UPGRADE("upgrade it"),
   START_SHARD("start a server of that shard; heliograph servers shows their states"),
   ALIGN_RETENTION("give all servers the same retention settings, and restart them"),
   CHECK_CLOCK("correct the clock if it is wrong; otherwise wait"),

@@ -69,14 +69,6 @@ public record ShardMap(
     return !tenant.startsWith("_");
   }
 
-  /**
-   * The periods of profiles, which are those of log records. A member of their own in the map's
-   * document would make it unreadable for older servers.
-   */
-  public Periods profiles() {
-    return logs;
-  }
-
   /** Whether shard 0 is the only shard. */
   public boolean isSingle() {
     return shards.size() == 1;

@@ -236,9 +236,7 @@ record Backend(
   IngestLog receiverLog(Settings settings) {
     IngestLog routed =
         sharding.map(Sharding::router).orElseGet(() -> LocalMetricStore.admittingLog(storage));
-    return settings.enabled(ConfigKey.OTLP_DEDUPLICATE)
-        ? new DigestingLog(routed, () -> true)
-        : routed;
+    return settings.enabled(ConfigKey.OTLP_DEDUPLICATE) ? new DigestingLog(routed) : routed;
   }
 
   /** The tenants that are known to have data of a signal, here or on another shard. */

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.ChangeShardsRequest;
 import io.heliograph.api.v1.ShardSpec;
+import io.heliograph.base.shard.Route;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.UnixNanos;
@@ -15,16 +16,15 @@ import io.heliograph.cluster.Peers;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkalog.TopicException;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.server.storage.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -254,17 +254,16 @@ final class ShardAdministration {
    * @param isNow whether a signal without data gets one period for all time
    */
   private ShardMapChange.Starts starts(boolean isNow) {
-    Storage storage = dependencies.storage();
     return new ShardMapChange.Starts(
-        start(isNow && isEmpty(storage.traces().tenants()), ConfigKey.CLUSTER_SHARD_DELAY),
-        start(
-            isNow && isEmpty(storage.logs().tenants()) && isEmpty(storage.profiles().tenants()),
-            ConfigKey.CLUSTER_SHARD_DELAY),
-        start(isNow && isEmpty(storage.metrics().tenants()), ConfigKey.CLUSTER_SHARD_POINT_DELAY));
+        start(isNow && isEmpty(Route.SPANS), ConfigKey.CLUSTER_SHARD_DELAY),
+        start(isNow && isEmpty(Route.LOGS), ConfigKey.CLUSTER_SHARD_DELAY),
+        start(isNow && isEmpty(Route.POINTS), ConfigKey.CLUSTER_SHARD_POINT_DELAY));
   }
 
-  private static boolean isEmpty(Collection<String> tenants) {
-    return tenants.stream().noneMatch(ShardMap::isRouted);
+  private boolean isEmpty(Route route) {
+    return Signal.on(route)
+        .flatMap(signal -> dependencies.storage().store(signal).tenants().stream())
+        .noneMatch(ShardMap::isRouted);
   }
 
   private long start(boolean isAllTime, ConfigKey delay) {

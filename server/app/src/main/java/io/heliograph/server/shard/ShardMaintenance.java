@@ -2,6 +2,7 @@ package io.heliograph.server.shard;
 
 import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.shard.Route;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.ServerClock;
@@ -85,11 +86,8 @@ public final class ShardMaintenance implements AutoCloseable {
     this.settings = settings;
     this.metrics = StoreConfigs.metrics(settings);
     this.sizeLimits =
-        new QuotaUse.SizeLimits(
-            StoreConfigs.retention(settings, Signal.TRACES).tenantSizesBytes(),
-            StoreConfigs.retention(settings, Signal.LOGS).tenantSizesBytes(),
-            metrics.retention().tenantSizesBytes(),
-            StoreConfigs.retention(settings, Signal.PROFILES).tenantSizesBytes());
+        QuotaUse.SizeLimits.from(
+            signal -> StoreConfigs.retention(settings, signal).tenantSizesBytes());
   }
 
   /** Starts the thread, which does nothing without a map or a receiver. */
@@ -195,13 +193,9 @@ public final class ShardMaintenance implements AutoCloseable {
   private void removeExpired(ShardMap map, RulePeriods periods) throws InterruptedException {
     ShardMap next =
         map.since(
-            expiry(StoreConfigs.retention(settings, Signal.TRACES), Signal.TRACES, periods),
-            // Profiles share the periods of log records.
-            Math.min(
-                expiry(StoreConfigs.retention(settings, Signal.LOGS), Signal.LOGS, periods),
-                expiry(
-                    StoreConfigs.retention(settings, Signal.PROFILES), Signal.PROFILES, periods)),
-            expiry(metrics.retention(), Signal.METRICS, periods));
+            expiry(Route.SPANS, periods),
+            expiry(Route.LOGS, periods),
+            expiry(Route.POINTS, periods));
     if (replace(map, next)) {
       LOG.atInfo()
           .addKeyValue("shards", next.numbers())
@@ -216,7 +210,13 @@ public final class ShardMaintenance implements AutoCloseable {
         && StoredShardMap.write(next, "", changes) instanceof ChangeResult.Done;
   }
 
-  private long expiry(Retention configured, Signal signal, RulePeriods periods) {
+  /** A period stays until the data of all its signals has expired. */
+  private long expiry(Route route, RulePeriods periods) {
+    return Signal.on(route).mapToLong(signal -> expiry(signal, periods)).min().orElseThrow();
+  }
+
+  private long expiry(Signal signal, RulePeriods periods) {
+    Retention configured = StoreConfigs.retention(settings, signal);
     Retention retention = guard().limits().withDelayedAges(signal.label(), configured);
     Duration longest =
         retention.tenantAges().values().stream()
@@ -255,15 +255,11 @@ public final class ShardMaintenance implements AutoCloseable {
 
   /** A lowered limit can delete most of a tenant's data although no shard exceeds it alone. */
   private QuotaUse.SizeLimits enforced(List<QuotaUse> uses) {
-    return new QuotaUse.SizeLimits(
-        enforced(Signal.TRACES, uses),
-        enforced(Signal.LOGS, uses),
-        enforced(Signal.METRICS, uses),
-        enforced(Signal.PROFILES, uses));
+    return QuotaUse.SizeLimits.from(signal -> enforced(signal, uses));
   }
 
   private Map<String, Long> enforced(Signal signal, List<QuotaUse> uses) {
-    Map<String, Long> sizesBytes = QuotaShares.limits(sizeLimits, signal);
+    Map<String, Long> sizesBytes = sizeLimits.of(signal);
     List<StoredUnit<UnitSize>> units = QuotaShares.units(uses, signal);
     Retention configured = new Retention(Duration.ZERO, 0, Map.of(), sizesBytes);
     String name = signal.label();

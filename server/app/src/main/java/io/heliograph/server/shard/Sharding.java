@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.shard.Route;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.ServerClock;
@@ -180,7 +181,8 @@ public final class Sharding implements AutoCloseable {
     }
     ShardMap current = map();
     long now = UnixNanos.of(dependencies.clock().instant());
-    Stream.of(current.spans(), current.logs(), current.points(), current.profiles())
+    Stream.of(Route.values())
+        .map(route -> route.in(current))
         .flatMap(periods -> periods.at(now).shards().stream())
         .filter(shard -> shard != 0)
         .distinct()
