@@ -11,14 +11,20 @@ import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.RequestBodies;
 import io.heliograph.query.call.ResponseMemory;
+import io.heliograph.testkit.otlp.OtlpValues;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.logs.v1.LogsData;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,13 +69,7 @@ class ResponseMemoryTest {
       })
   void trace_fails_clearly_while_its_objects_do_not_fit(String path) throws Exception {
     MemoryBudget memory = fixture.memoryOf(QueryFixture.TENANT);
-    memory.reserve("test", memory.freeBytes() - (5 << 20));
-    HttpResponse<String> rejected;
-    try {
-      rejected = fixture.send(fixture.at(path + Telemetry.traceIdText(0)));
-    } finally {
-      memory.chargeTotal("test", 0);
-    }
+    HttpResponse<String> rejected = sendWithLittleMemory(path + Telemetry.traceIdText(0));
 
     assertThat(rejected.statusCode()).isEqualTo(429);
     assertThat(rejected.body()).contains("not enough memory for responses", "query.max-memory");
@@ -78,6 +78,43 @@ class ResponseMemoryTest {
     // The server learns that a response has been sent after its client does.
     while (memory.usedBytes() > 0) {
       Thread.sleep(1);
+    }
+  }
+
+  @Test
+  void loki_streams_that_repeat_a_large_resource_fail_clearly_while_they_do_not_fit()
+      throws Exception {
+    List<LogRecord> records =
+        IntStream.range(0, 100)
+            .mapToObj(i ->
+                LogRecord.newBuilder()
+                    .setTimeUnixNano(Telemetry.START_UNIX_NANOS)
+                    .addAttributes(OtlpValues.attribute("order", OtlpValues.text("n" + i)))
+                    .build())
+            .toList();
+    LogsData.Builder logs = Telemetry.logs("shop", records).toBuilder();
+    logs.getResourceLogsBuilder(0)
+        .getResourceBuilder()
+        .addAttributes(OtlpValues.attribute("k8s.pod.name", OtlpValues.text("x".repeat(50_000))));
+    fixture.send(Signal.LOGS, QueryFixture.TENANT, logs.build());
+    fixture.tick();
+    String path =
+        "/loki/loki/api/v1/query_range?query=%7Bservice_name%3D%22shop%22%7D&start="
+            + Telemetry.START_UNIX_NANOS
+            + "&end="
+            + (Telemetry.START_UNIX_NANOS + 1);
+
+    assertThat(sendWithLittleMemory(path).body()).contains("not enough memory for responses");
+    assertThat(fixture.send(fixture.at(path)).body().length()).isGreaterThan(5_000_000);
+  }
+
+  private static HttpResponse<String> sendWithLittleMemory(String path) throws Exception {
+    MemoryBudget memory = fixture.memoryOf(QueryFixture.TENANT);
+    memory.reserve("test", memory.freeBytes() - (5 << 20));
+    try {
+      return fixture.send(fixture.at(path));
+    } finally {
+      memory.chargeTotal("test", 0);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** Writes buffered JSON responses in UTF-8, and fragments that several APIs share. */
 public final class JsonResponseWriter {
@@ -26,7 +27,28 @@ public final class JsonResponseWriter {
 
   /** Serializes one JSON value. */
   public static byte[] value(Part value) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024);
+    return write(value, new ByteArrayOutputStream(1024));
+  }
+
+  /**
+   * Serializes a value that can be much larger than the message that it is made of.
+   *
+   * @param reserve takes the memory that the output is about to need, and may throw
+   */
+  public static byte[] value(Part value, LongConsumer reserve) {
+    return write(
+        value,
+        new ByteArrayOutputStream(1024) {
+          @Override
+          public synchronized void write(byte[] bytes, int offset, int length) {
+            // The doubled array exists beside the old one, and later beside the result.
+            reserve.accept(3L * (count + length));
+            super.write(bytes, offset, length);
+          }
+        });
+  }
+
+  private static byte[] write(Part value, ByteArrayOutputStream bytes) {
     try (JsonGenerator out = JSON.createGenerator(bytes)) {
       value.write(out);
     } catch (IOException e) {

@@ -1,24 +1,46 @@
 package io.heliograph.gateway.loki;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.base.Suppliers;
+import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.HttpStatus;
+import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.heliograph.api.v1.QueriedLine;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
+import io.heliograph.gateway.bridge.ResponseEnvelope;
+import io.heliograph.query.call.ResponseMemory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** Groups lines into streams by their labels, in insertion order. Confined to one thread. */
+/**
+ * Groups lines into streams by their labels, in insertion order. Confined to the request's thread.
+ *
+ * <p>The API sends a resource once, but each stream repeats its labels. If 1,000 lines of a
+ * resource of 100 kB differ in an attribute, the response has 100 MB. This class reserves that
+ * memory.
+ */
 final class LineStreams {
+
+  /** An entry of a map. */
+  private static final int LABEL_BYTES = 40;
 
   private final boolean isCategorized;
   private final Map<Map<String, String>, List<QueriedLine>> streams = new LinkedHashMap<>();
   private final QueryStatistics.Builder statistics = QueryStatistics.newBuilder();
   private int size;
+  private long labelBytes;
+
+  /** The tenant's memory is known only after the first call. */
+  private final Supplier<ResponseMemory> memory =
+      Suppliers.memoize(() -> ResponseMemory.of(ServiceRequestContext.current()));
 
   /**
    * @param isCategorized if true, a stream has only the stream labels and each line carries its
@@ -36,10 +58,27 @@ final class LineStreams {
   /** Adds a line of the stream that has these labels. */
   void add(Map<String, String> stream, QueriedLine line) {
     streams
-        .computeIfAbsent(
-            isCategorized ? stream : allLabels(stream, line), labels -> new ArrayList<>())
+        .computeIfAbsent(isCategorized ? stream : allLabels(stream, line), this::newStream)
         .add(line);
     size++;
+  }
+
+  private List<QueriedLine> newStream(Map<String, String> labels) {
+    labelBytes += (long) LABEL_BYTES * labels.size();
+    memory.get().reserve(labelBytes);
+    return new ArrayList<>();
+  }
+
+  /** Frees the memory before the request ends, once the client has taken the lines. */
+  void release() {
+    memory.get().release();
+  }
+
+  private byte[] toJson(JsonResponseWriter.Part value) {
+    byte[] json =
+        JsonResponseWriter.value(value, bytes -> memory.get().reserve(labelBytes + bytes));
+    memory.get().charge(labelBytes + json.length);
+    return json;
   }
 
   private static Map<String, String> allLabels(Map<String, String> stream, QueriedLine line) {
@@ -60,8 +99,7 @@ final class LineStreams {
   }
 
   HttpResponse toResponse() {
-    return LokiJson.success(
-        statistics.getWarningsList(),
+    JsonResponseWriter.Part data =
         out -> {
           out.writeStartObject();
           out.writeStringField("resultType", "streams");
@@ -74,7 +112,12 @@ final class LineStreams {
           write(out);
           StatisticsJson.write(out, statistics.build(), size);
           out.writeEndObject();
-        });
+        };
+    List<String> warnings = statistics.getWarningsList().stream().distinct().toList();
+    return HttpResponse.of(
+        HttpStatus.OK,
+        MediaType.JSON_UTF_8,
+        HttpData.wrap(toJson(ResponseEnvelope.successOf(data, warnings, List.of()))));
   }
 
   /**
@@ -84,17 +127,18 @@ final class LineStreams {
    * @param warnings why an unknown number of earlier lines was skipped
    */
   byte[] frame(long dropped, List<String> warnings) {
-    return JsonResponseWriter.object(out -> {
-      out.writeFieldName("streams");
-      write(out);
-      if (dropped > 0 || !warnings.isEmpty()) {
-        writeDropped(out, dropped, warnings);
-      }
-      if (isCategorized) {
-        out.writeFieldName("encodingFlags");
-        JsonResponseWriter.writeTexts(out, List.of(LokiQueryPaths.CATEGORIZED));
-      }
-    });
+    return toJson(
+        JsonResponseWriter.objectOf(out -> {
+          out.writeFieldName("streams");
+          write(out);
+          if (dropped > 0 || !warnings.isEmpty()) {
+            writeDropped(out, dropped, warnings);
+          }
+          if (isCategorized) {
+            out.writeFieldName("encodingFlags");
+            JsonResponseWriter.writeTexts(out, List.of(LokiQueryPaths.CATEGORIZED));
+          }
+        }));
   }
 
   /** The labels of dropped lines are unknown, so one entry reports their count as a label. */

@@ -81,6 +81,7 @@ final class LokiTail {
     if (streams.size() > 0 || dropped > 0 || !warnings.isEmpty()) {
       out.write(WebSocketFrame.ofText(streams.frame(dropped, warnings)));
       calls.awaitSubscriber(out);
+      streams.release();
     }
   }
 }
