@@ -45,6 +45,7 @@ class ArchitectureTest {
   private static final String TRACES = "io.heliograph.tracestore..";
   private static final String LOGS = "io.heliograph.logindex..";
   private static final String METRICS = "io.heliograph.metricstore..";
+  private static final String PROFILES = "io.heliograph.profilestore..";
   private static final String DOCUMENTS = "io.heliograph.documentstore..";
   private static final String SYNTAX = "io.heliograph.syntax..";
   private static final String TEMPLATES = "io.heliograph.templates..";
@@ -76,7 +77,6 @@ class ArchitectureTest {
           "series.OwnedSeries",
           "series.SeriesOwners",
           // What has changed in the stores since an earlier read.
-          "cache.ChangedStore",
           "cache.DataVersions",
           // Query languages.
           "cache.CachedPromql",
@@ -85,7 +85,6 @@ class ArchitectureTest {
           "traceql.SpanIntervals",
           "traceql.SpanMatcher",
           "traceql.TraceMetrics",
-          "traceql.WeightedQueries",
           "alert.AlertQueries",
           "alert.ValueSeries",
           "promql.OrderedParallelEvaluator",
@@ -151,6 +150,7 @@ class ArchitectureTest {
           "tracestore",
           "logindex",
           "metricstore",
+          "profilestore",
           "documentstore",
           "syntax",
           "templates",
@@ -238,20 +238,12 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         QUERY,
         STORAGE,
         CONSUMER,
         "io.heliograph.api..");
-  }
-
-  @Test
-  void receiver_uses_only_the_translation_of_profiles() {
-    forbid(
-        noClasses().that().resideInAPackage(RECEIVER),
-        "io.heliograph.profilestore",
-        "io.heliograph.profilestore.page..",
-        "io.heliograph.profilestore.query..");
   }
 
   @Test
@@ -264,6 +256,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         QUERY,
@@ -302,6 +295,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         QUERY,
@@ -316,6 +310,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         QUERY);
@@ -332,6 +327,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         QUERY,
@@ -341,22 +337,62 @@ class ArchitectureTest {
 
   @Test
   void trace_store_depends_on_no_other_store() {
-    forbid(noClasses().that().resideInAPackage(TRACES), LOGS, METRICS, DOCUMENTS, RECEIVER, QUERY);
+    forbid(
+        noClasses().that().resideInAPackage(TRACES),
+        LOGS,
+        METRICS,
+        PROFILES,
+        DOCUMENTS,
+        RECEIVER,
+        QUERY);
   }
 
   @Test
   void log_index_depends_on_no_other_store() {
-    forbid(noClasses().that().resideInAPackage(LOGS), TRACES, METRICS, DOCUMENTS, RECEIVER, QUERY);
+    forbid(
+        noClasses().that().resideInAPackage(LOGS),
+        TRACES,
+        METRICS,
+        PROFILES,
+        DOCUMENTS,
+        RECEIVER,
+        QUERY);
   }
 
   @Test
   void metric_store_depends_on_no_other_store() {
-    forbid(noClasses().that().resideInAPackage(METRICS), TRACES, LOGS, DOCUMENTS, RECEIVER, QUERY);
+    forbid(
+        noClasses().that().resideInAPackage(METRICS),
+        TRACES,
+        LOGS,
+        PROFILES,
+        DOCUMENTS,
+        RECEIVER,
+        QUERY);
+  }
+
+  @Test
+  void profile_store_depends_on_no_other_store() {
+    forbid(
+        noClasses().that().resideInAPackage(PROFILES),
+        TRACES,
+        LOGS,
+        METRICS,
+        DOCUMENTS,
+        RECEIVER,
+        QUERY);
   }
 
   @Test
   void document_store_depends_on_no_other_store() {
-    forbid(noClasses().that().resideInAPackage(DOCUMENTS), TRACES, LOGS, METRICS, RECEIVER, QUERY);
+    forbid(
+        noClasses().that().resideInAPackage(DOCUMENTS),
+        TRACES,
+        LOGS,
+        METRICS,
+        PROFILES,
+        RECEIVER,
+        QUERY);
   }
 
   @Test
@@ -393,6 +429,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         QUERY,
@@ -407,6 +444,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         QUERY,
@@ -492,6 +530,7 @@ class ArchitectureTest {
         TRACES,
         LOGS,
         METRICS,
+        PROFILES,
         DOCUMENTS,
         RECEIVER,
         LOG,
@@ -559,7 +598,6 @@ class ArchitectureTest {
                 GATEWAY,
                 RETENTION,
                 UPGRADE,
-                "io.heliograph.profilestore.input..",
                 "io.heliograph.client..",
                 "io.heliograph.cli..",
                 TESTKIT)
