@@ -147,12 +147,12 @@ final class ProfileIngestTest {
       assertThat(held.join().headers().firstValue(TYPE)).contains("application/proto");
 
       receiver.open.log.reject(
-          new AppendResult.Rejected(AppendResult.Reason.OLDER_SERVER, Duration.ofSeconds(10)));
+          new AppendResult.Rejected(AppendResult.Reason.CLOSED, Duration.ofSeconds(10)));
       HttpResponse<String> rejected = receiver.post(body, TYPE, "application/proto");
 
       assertThat(rejected.statusCode()).isEqualTo(503);
       assertThat(rejected.headers().firstValue("Retry-After")).contains("10");
-      assertThat(rejected.body()).contains("\"code\":\"unavailable\"", "cannot read profiles");
+      assertThat(rejected.body()).contains("\"code\":\"unavailable\"", "the server is stopping");
     }
   }
 

@@ -55,8 +55,6 @@ public sealed interface AppendResult {
     BACKLOG,
     /** This server's shard map may be too old to route data points. */
     STALE_MAP,
-    /** A running server of an older release would have to read the frame, and cannot. */
-    OLDER_SERVER,
     /** The points may exceed a series limit, and the metric store has not decided in time. */
     NO_VERDICT,
     /** The request grows too much when it is cut by shard. A retry cannot succeed. */

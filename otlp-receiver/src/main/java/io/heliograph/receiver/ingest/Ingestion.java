@@ -307,8 +307,6 @@ public final class Ingestion {
           case STALE_MAP -> "this server lags too far behind the cluster to route data points";
           case NO_VERDICT ->
               "the metric store lags or is unavailable, and the points may exceed a series limit";
-          case OLDER_SERVER ->
-              "a server of the cluster runs a release that cannot read profiles; upgrade or stop it";
           case TOO_LARGE_TO_ROUTE ->
               "resources and scopes are too large to be repeated for each shard; send smaller requests";
         };

@@ -8,7 +8,6 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.retry.RequestDigests;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -19,14 +18,6 @@ import java.util.function.Predicate;
 public final class DigestingLog extends ForwardingLog {
   private final IngestLog log;
   private final Predicate<IngestFrame> isIdentified;
-
-  /**
-   * @param log the delegate, which the caller closes
-   * @param isEnabled called for every request
-   */
-  public DigestingLog(IngestLog log, BooleanSupplier isEnabled) {
-    this(log, frame -> isEnabled.getAsBoolean() && frame.kind().isExport() && isUnique(frame));
-  }
 
   /**
    * @param log the delegate, which the caller closes

@@ -24,24 +24,6 @@ public record QuotaUse(
   /** The settings of each signal's size limits by tenant; see {@link TenantValues}. */
   public record SizeLimits(Map<Signal, Map<String, Long>> bySignal) {
 
-    /** For a caller that names each signal. */
-    public SizeLimits(
-        Map<String, Long> traces,
-        Map<String, Long> logs,
-        Map<String, Long> metrics,
-        Map<String, Long> profiles) {
-      this(
-          Map.of(
-              Signal.TRACES,
-              traces,
-              Signal.LOGS,
-              logs,
-              Signal.METRICS,
-              metrics,
-              Signal.PROFILES,
-              profiles));
-    }
-
     /** The limits that a function returns for each signal. */
     public static SizeLimits from(Function<Signal, Map<String, Long>> limits) {
       return new SizeLimits(Maps.toMap(List.of(Signal.values()), limits::apply));

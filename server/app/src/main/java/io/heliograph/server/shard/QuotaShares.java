@@ -70,10 +70,6 @@ final class QuotaShares {
         .toList();
   }
 
-  static Map<String, Long> limits(QuotaUse.SizeLimits limits, Signal signal) {
-    return limits.of(signal);
-  }
-
   private static List<SizeCutoff> cutoffs(
       Signal signal, List<QuotaUse> uses, Map<String, Long> limits) {
     long slackNanos = signal == Signal.METRICS ? BLOCK_END_SLACK.toNanos() : 0;
