@@ -33,7 +33,6 @@ import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordThinning;
 import io.heliograph.logindex.search.RecordsInOrder;
-import io.heliograph.logindex.search.RemovedRecords;
 import io.heliograph.logindex.search.SampledReads;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
@@ -149,9 +148,7 @@ public final class LogIndex extends PagedSignalStore<OpenPages> {
     long pageBytes = config.pages().liveBytes();
     return store.thin(
         new Thinnings.Worker(
-            decision ->
-                new RecordThinning(
-                    new RemovedRecords(decision, compiler), config.pageRows(), pageBytes),
+            decision -> RecordThinning.of(decision, compiler, config.pageRows(), pageBytes),
             rollups().freezer(kinds),
             isCancelled));
   }

@@ -54,10 +54,9 @@ final class LogReads {
   LogSearchResult search(TenantScope scope, LogSearch search) {
     long hash = search.hash(scope);
     RecordQuery query = RecordQuery.of(search.filter(), search.range(), search.order().ofPages());
-    if (search.scansReleasedPages()) {
+    if (search.scansStalePages()) {
       query =
-          new RecordQuery(
-              ErrorWords.UNEXTENDED_PAGES, query.matcher(), query.range(), query.order());
+          new RecordQuery(ErrorWords.STALE_PAGES, query.matcher(), query.range(), query.order());
     }
     Cursor cursor = search.cursor().isEmpty() ? null : Cursor.decode(search.cursor(), hash);
     LogEnds visible = cursor == null ? snapshot.applied() : cursor.pinnedIn(snapshot);

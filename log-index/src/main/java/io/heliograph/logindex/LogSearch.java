@@ -19,8 +19,9 @@ import io.heliograph.storage.search.TimeRange;
  * @param order the sort direction; records are sorted by order time, then by ID
  * @param limit maximum number of records, 1 to {@value #LIMIT_MAX}
  * @param cursor the cursor from the previous result of the same search; empty for the first page
- * @param scansReleasedPages whether to read all pages in the range that release 6fe9f85 or an
- *     earlier one wrote, instead of those that the index selects
+ * @param scansStalePages whether to read all {@linkplain
+ *     io.heliograph.storage.filter.ErrorWords#STALE_PAGES stale pages} in the range, instead of
+ *     those that the index selects
  */
 public record LogSearch(
     TimeRange range,
@@ -28,7 +29,7 @@ public record LogSearch(
     Order order,
     int limit,
     String cursor,
-    boolean scansReleasedPages) {
+    boolean scansStalePages) {
 
   /** The sort order of the records. */
   public enum Order {
@@ -72,14 +73,14 @@ public record LogSearch(
     return oldest(TimeRange.ALL, Filter.equal(LogFields.TRACE_ID, Value.of(traceId)), limit);
   }
 
-  /** The same search as a scan of the released pages in a range, which should be short. */
-  public LogSearch inReleasedPages(TimeRange shortRange) {
+  /** The same search as a scan of the stale pages in a range, which should be short. */
+  public LogSearch inStalePages(TimeRange shortRange) {
     return new LogSearch(shortRange, filter, order, limit, "", true);
   }
 
   /** Returns the same search, continued at a cursor. */
   public LogSearch after(String nextCursor) {
-    return new LogSearch(range, filter, order, limit, nextCursor, scansReleasedPages);
+    return new LogSearch(range, filter, order, limit, nextCursor, scansStalePages);
   }
 
   /** The query hash of this search's cursors. */

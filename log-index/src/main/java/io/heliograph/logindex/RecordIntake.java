@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.consumer.PageStoreConsumer;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.record.PageBuilders;
@@ -13,10 +14,7 @@ import io.heliograph.logindex.search.RecordDeletion;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
-import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
 import io.heliograph.wire.log.LogRecordView;
@@ -71,8 +69,8 @@ final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
   }
 
   @Override
-  public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
-    return RecordDeletion.of(filter, range, rules);
+  public PageEdit deletion(RowDeletion deletion) {
+    return RecordDeletion.of(deletion);
   }
 
   @Override

@@ -156,22 +156,21 @@ final class LogIndexFixture implements AutoCloseable {
 
   /** Deletes records through the log. */
   CompletableFuture<DeletedRows> delete(Filter filter, TimeRange range) {
-    return delete(filter, range, RowDeletion.FORMAT);
+    return delete(filter, range, true);
   }
 
-  CompletableFuture<DeletedRows> delete(Filter filter, TimeRange range, int version) {
+  CompletableFuture<DeletedRows> delete(Filter filter, TimeRange range, boolean includesEscaped) {
     UUID request = new UUID(0, frames.size());
     CompletableFuture<DeletedRows> outcome = index.consumer().deletions().await(request);
-    byte[] payload =
-        new RowDeletion(Signal.LOGS, filter, range.startUnixNanos(), range.endUnixNanos())
-            .toPayload();
+    RowDeletion deletion = RowDeletion.ofLogs(filter, range, includesEscaped);
+    byte[] payload = deletion.toPayload();
     Sent sent =
         new Sent(
             new IngestFrame(
                 FrameKind.DELETION,
                 TENANT,
                 clock.unixNanos(),
-                version,
+                deletion.formatVersion(),
                 payload,
                 0,
                 payload.length,

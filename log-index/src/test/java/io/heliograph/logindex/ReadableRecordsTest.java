@@ -39,11 +39,6 @@ final class ReadableRecordsTest {
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
   private static final String SPAN = "00f067aa0ba902b7";
 
-  /** The last version of deletions in release 6fe9f85, and the one that replaces it. */
-  private static final int RELEASED = 4;
-
-  private static final int EXTENDED = 7;
-
   private final LogIndexFixture logs =
       new LogIndexFixture(
           SmallConfig.of(4, Duration.ofMinutes(1)), FaultFileSystem.create().path("/logs"));
@@ -96,8 +91,8 @@ final class ReadableRecordsTest {
     }
   }
 
-  private long deleted(Filter filter, TimeRange range, int version) {
-    CompletableFuture<DeletedRows> outcome = logs.delete(filter, range, version);
+  private long deleted(Filter filter, TimeRange range) {
+    CompletableFuture<DeletedRows> outcome = logs.delete(filter, range, false);
     for (int tick = 0; tick < 10; tick++) {
       logs.tick();
     }
@@ -105,11 +100,8 @@ final class ReadableRecordsTest {
     return outcome.join().count();
   }
 
-  private void assertOnlyNewDeletionRemoves(String query) throws SearchBoxException {
-    for (int version = 1; version <= RELEASED; version++) {
-      assertThat(deleted(SearchBox.filter(query), TimeRange.ALL, version)).isZero();
-    }
-    assertThat(deleted(SearchBox.filter(query), TimeRange.ALL, EXTENDED)).isOne();
+  private void assertDeletionRemoves(String query) throws SearchBoxException {
+    assertThat(deleted(SearchBox.filter(query), TimeRange.ALL)).isOne();
   }
 
   @ParameterizedTest
@@ -129,8 +121,7 @@ final class ReadableRecordsTest {
 
     assertFound(Requests.at(1).setBody(body).build(), List.of(query), List.of("nestl", "ORD4712"));
 
-    assertThat(deleted(SearchBox.filter(query), TimeRange.ALL, 2)).isZero();
-    assertOnlyNewDeletionRemoves(query);
+    assertDeletionRemoves(query);
   }
 
   @Test
@@ -151,7 +142,7 @@ final class ReadableRecordsTest {
         List.of("symbol:NESTLÉ", "symbol:NES*", "börse", "closed"),
         List.of("symbol:NESTLE"));
 
-    assertOnlyNewDeletionRemoves("symbol:NESTLÉ");
+    assertDeletionRemoves("symbol:NESTLÉ");
   }
 
   @ParameterizedTest
@@ -175,15 +166,15 @@ final class ReadableRecordsTest {
 
     assertFound(record, List.of(query), List.of("bärse"));
 
-    assertThat(deleted(SearchBox.filter(query), TimeRange.ALL, EXTENDED)).isOne();
+    assertThat(deleted(SearchBox.filter(query), TimeRange.ALL)).isOne();
   }
 
   @Test
-  void escapedLetter_isSparedByTheDeletionsOfARelease() throws SearchBoxException {
+  void escapedLetter_isFoundAfterAnEscapedSeparator() throws SearchBoxException {
     assertFound(
         Requests.at(1, "B\\u00f6rse closed\\n\\u00dcbertrag"), List.of("übertrag"), List.of());
 
-    assertOnlyNewDeletionRemoves("börse");
+    assertDeletionRemoves("börse");
   }
 
   @ParameterizedTest
@@ -228,7 +219,7 @@ final class ReadableRecordsTest {
 
     assertFound(record, queries, others);
 
-    assertOnlyNewDeletionRemoves("trace:" + TRACE);
+    assertDeletionRemoves("trace:" + TRACE);
   }
 
   @Test
@@ -325,8 +316,6 @@ final class ReadableRecordsTest {
     assertThat(found(Filter.ALL, recent))
         .containsExactly(
             Bytes.copyOf(observed.toByteArray()), Bytes.copyOf(received.toByteArray()));
-    // The release had both in 1970, so a replay of its deletion must spare them.
-    assertThat(deleted(Filter.ALL, recent, RELEASED)).isZero();
-    assertThat(deleted(Filter.ALL, recent, EXTENDED)).isEqualTo(2);
+    assertThat(deleted(Filter.ALL, recent)).isEqualTo(2);
   }
 }

@@ -2,7 +2,6 @@ package io.heliograph.logindex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.consumer.RowDeletion;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.engine.deletion.DeletedRows;
@@ -34,7 +33,7 @@ final class RecordDeletionTest {
     return outcome.join().count();
   }
 
-  private static long deletedByVersion(int version, Filter filter, String body) {
+  private static long deleted(boolean includesEscaped, Filter filter, String body) {
     LogsData.Builder request = LogsData.newBuilder();
     request
         .addResourceLogsBuilder()
@@ -45,37 +44,8 @@ final class RecordDeletionTest {
     try (LogIndexFixture logs =
         new LogIndexFixture(LogIndexConfig.DEFAULT, FaultFileSystem.create().path("/logs"))) {
       logs.send(request.build());
-      return count(logs, logs.delete(filter, TimeRange.ALL, version));
+      return count(logs, logs.delete(filter, TimeRange.ALL, includesEscaped));
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "timeout,           failed Timeout,                       1, 1",
-    "timeout,           failed\\nTimeout,                     0, 1",
-    "time* OR refused,  failed\\nTimeout,                     0, 1",
-    "\"failed timeout\", failed\\nTimeout,                    0, 1",
-    "failed -timeout,   failed\\nTimeout,                     1, 0",
-    "body.qty:5,        side=buy qty=5,                       1, 1",
-    "body.qty:5,        side=buy|qty=5,                       0, 1",
-    "body.side:buy,     side=buy|qty=5,                       0, 1",
-    "body.35:D,         8=FIX.4.4|9=5|35=D|10=000|,           0, 1",
-    "body.m.35:D,       {\"m\":\"8=FIX.4.4|9=5|35=D|10=000|\"}, 0, 1",
-    "level:error,       ERROR no stock,                       1, 1",
-    "level:error,       ERRO[0007] no stock,                  0, 1",
-    "level:unspecified, ERRO[0007] no stock,                  1, 0",
-    "level:warn,        ts=1|level=warn|msg=x,                0, 1",
-    "level:error,       {\"level\":50},                       1, 0",
-    "stock level:info,  LOG_ERROR INFO no stock,              1, 0",
-    "*123,              blk_123,                              1, 1",
-    "/\\b10\\.1\\.2\\.3\\b/, IP 10.1.2.3.443 > host,          1, 1",
-  })
-  void frame_deletesByTheRulesOfItsVersion(String query, String body, long released, long current)
-      throws SearchBoxException {
-    Filter filter = SearchBox.filter(query);
-
-    assertThat(deletedByVersion(1, filter, body)).isEqualTo(released);
-    assertThat(deletedByVersion(RowDeletion.FORMAT, filter, body)).isEqualTo(current);
   }
 
   @ParameterizedTest
@@ -96,12 +66,12 @@ final class RecordDeletionTest {
     "body.35:D,         8=FIX.4.4|9=5|35=D|10=000|, 1, 1",
     "level:error,       ERRO[0007] no stock,     1, 1",
   })
-  void version4_findsWordsOnlyAsWritten_andNeverMoreThanASearch(
+  void deletionAsWritten_findsWordsOnlyAsWritten_andNeverMoreThanASearch(
       String query, String body, long found, long asWritten) throws SearchBoxException {
     Filter filter = SearchBox.filter(query);
 
-    assertThat(deletedByVersion(3, filter, body)).isEqualTo(found);
-    assertThat(deletedByVersion(4, filter, body)).isEqualTo(asWritten);
+    assertThat(deleted(true, filter, body)).isEqualTo(found);
+    assertThat(deleted(false, filter, body)).isEqualTo(asWritten);
   }
 
   @Test

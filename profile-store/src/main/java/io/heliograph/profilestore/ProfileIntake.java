@@ -6,14 +6,12 @@ import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.profile.wire.ProfileException;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.consumer.PageStoreConsumer;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.profilestore.page.LoggedProfile;
 import io.heliograph.profilestore.page.OpenProfiles;
 import io.heliograph.storage.engine.LanePart;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
-import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
 /** Adds the profiles of each frame to its tenant's {@link OpenProfiles}. */
@@ -74,7 +72,7 @@ record ProfileIntake(ProfileStoreConfig config) implements PageStoreConsumer.Int
   }
 
   @Override
-  public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
-    return new SampleDeletion(SampleSelection.of(filter, range, rules));
+  public PageEdit deletion(RowDeletion deletion) {
+    return new SampleDeletion(SampleSelection.of(deletion.filter(), deletion.range()));
   }
 }

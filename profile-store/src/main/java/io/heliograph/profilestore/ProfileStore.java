@@ -18,7 +18,6 @@ import io.heliograph.storage.engine.deletion.DeletionScan;
 import io.heliograph.storage.engine.directory.StoreManifest;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.maintenance.PageEdit;
@@ -66,9 +65,9 @@ public final class ProfileStore extends PagedSignalStore<OpenProfiles> {
    * Creates the store in a data directory that has other stores, but has never had this one. Does
    * nothing if {@code directory} has any file.
    *
-   * <p>Such data comes from a release without profiles, which stops at their first frame, or from a
-   * snapshot that omitted the unused store. Either way, no frame that another store has passed has
-   * profiles. Starting at the log's first frame instead could mean days of replay.
+   * <p>Such data is older than the store, or comes from a snapshot that omitted the unused store.
+   * Either way, no frame that another store has passed has profiles. Starting at the log's first
+   * frame instead could mean days of replay.
    *
    * @param offset the position of another store
    */
@@ -110,7 +109,7 @@ public final class ProfileStore extends PagedSignalStore<OpenProfiles> {
       Filter filter,
       SearchBudget budget,
       Supplier<A> accumulators) {
-    SampleSelection selection = SampleSelection.of(filter, range, TextRules.CURRENT);
+    SampleSelection selection = SampleSelection.of(filter, range);
     Aggregation<MatchedSamples, A> aggregation = new Aggregation<>(accumulators);
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       PageScan pages = snapshot.scan(selection.candidates(), range, ScanOrder.NEWEST_FIRST, budget);
@@ -134,7 +133,7 @@ public final class ProfileStore extends PagedSignalStore<OpenProfiles> {
       TimeRange range,
       SearchBudget budget,
       BiConsumer<PageReader, RowSet> visitor) {
-    PageEdit deletion = new SampleDeletion(SampleSelection.of(filter, range, TextRules.V2));
+    PageEdit deletion = new SampleDeletion(SampleSelection.of(filter, range));
     try (SearchSnapshot snapshot = store.snapshot(TenantScope.all(tenant))) {
       return DeletionScan.run(snapshot, () -> deletion, budget, visitor);
     }

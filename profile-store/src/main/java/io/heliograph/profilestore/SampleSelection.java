@@ -5,7 +5,6 @@ import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.SharedPageFilter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -19,9 +18,9 @@ record SampleSelection(SharedPageFilter filter, Candidates candidates, TimeRange
   /**
    * @throws IllegalArgumentException if the filter is malformed, or has an unknown field
    */
-  static SampleSelection of(Filter filter, TimeRange range, TextRules rules) {
+  static SampleSelection of(Filter filter, TimeRange range) {
     return new SampleSelection(
-        SharedPageFilter.compile(filter, rules), SampleFields.candidates(filter), range);
+        SharedPageFilter.compile(filter), SampleFields.candidates(filter), range);
   }
 
   /** The selected rows among some rows of a page. */

@@ -28,7 +28,6 @@ public final class LogRuleFilters {
 
   private static final String FIELD = "filter";
 
-  /** Versions that do not know this field reject the decision, and keep all records. */
   private static final Field LOGQL = Field.intrinsic("logql");
 
   private LogRuleFilters() {}
@@ -46,28 +45,34 @@ public final class LogRuleFilters {
   }
 
   /** The filter that stands for a query in a decision. */
-  static Filter of(String text) {
+  public static Filter of(String text) {
     return text.isEmpty() ? Filter.ALL : Filter.equal(LOGQL, Value.of(text));
   }
 
+  /** The query that a filter of a decision stands for; empty for a plain filter. */
+  public static Optional<LogQuery> query(Filter filter) {
+    return filter instanceof Filter.Compare(Field field, _, Value.Text(var text))
+            && field.equals(LOGQL)
+        ? Optional.of(LogqlQueries.selection(FIELD, text.utf8()))
+        : Optional.empty();
+  }
+
   /**
-   * Compiles a filter of a decision. Those of release f3fa060 are plain filters.
+   * Compiles a filter of a decision.
    *
    * @throws IllegalArgumentException if a plain filter is malformed
    */
   public static RecordQuery compile(Filter filter) {
-    if (!(filter instanceof Filter.Compare(Field field, _, Value.Text(var text))
-        && field.equals(LOGQL))) {
-      return RecordQuery.byRulesOfPage(_ -> filter);
-    }
-    LogQuery query = LogqlQueries.selection(FIELD, text.utf8());
+    return query(filter).map(LogRuleFilters::selecting).orElseGet(() -> RecordQuery.of(filter));
+  }
+
+  private static RecordQuery selecting(LogQuery query) {
     // A selector belongs to one budget. A preview has one for all pages, and thinning one per page.
     LoadingCache<SearchBudget, LinePredicate> selectors =
         CacheBuilder.newBuilder()
             .maximumSize(1)
             .build(CacheLoader.from(budget -> selector(query, budget)));
-    return RecordQuery.byRulesOfPage(
-            rules -> new Filter.And(LineFilters.searches(query.matchers(), rules)))
+    return RecordQuery.of(new Filter.And(LineFilters.searches(query.matchers())))
         .among(RecordQuery.of(new LineFilters(Optional::empty).of(query)).candidates())
         .where((page, rows, budget) -> selectors.getUnchecked(budget).retain(page, rows, budget));
   }

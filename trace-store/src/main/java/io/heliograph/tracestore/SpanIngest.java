@@ -3,14 +3,12 @@ package io.heliograph.tracestore;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.consumer.PageStoreConsumer;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
-import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.live.ChunkPool;
 import io.heliograph.tracestore.live.LiveSpans;
 import io.heliograph.tracestore.live.PageFlusher;
@@ -142,9 +140,8 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   }
 
   @Override
-  public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
-    // Only filters on log records have words and body fields.
-    return new SpanDeletion(filter, range);
+  public PageEdit deletion(RowDeletion deletion) {
+    return new SpanDeletion(deletion.filter(), deletion.range());
   }
 
   private long quietSince(long nowNanos) {

@@ -1,6 +1,5 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.ArrayView;
@@ -23,11 +22,11 @@ public final class BodyFieldReader {
    * @param path keys joined by dots
    * @param sink receives the values found
    */
-  public BodyFieldReader(String path, TextRules rules, ValueSink sink) {
-    BodyPath keys = new BodyPath(path, rules);
+  public BodyFieldReader(String path, BodySyntax syntax, ValueSink sink) {
+    BodyPath keys = new BodyPath(path, syntax);
     this.fix = new FixValues(keys, sink);
     this.json = new JsonFields(keys, sink);
-    this.logfmt = new LogfmtFields(keys, rules, json, sink);
+    this.logfmt = new LogfmtFields(keys, syntax, json, sink);
     this.maps = new MapFields(keys, json, sink);
     this.attributes = new MapFields(keys, null, sink);
   }

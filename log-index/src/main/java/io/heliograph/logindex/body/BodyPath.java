@@ -1,6 +1,5 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.Bytes;
 import java.util.Arrays;
 import java.util.regex.Pattern;
@@ -23,10 +22,10 @@ final class BodyPath {
 
   private final int tagPosition;
 
-  BodyPath(String path, TextRules rules) {
+  BodyPath(String path, BodySyntax syntax) {
     this.keys = Bytes.utf8(path).toArray();
     String last = path.substring(path.lastIndexOf('.') + 1);
-    boolean isTag = rules != TextRules.V1 && TAG.matcher(last).matches();
+    boolean isTag = syntax.hasFixTags() && TAG.matcher(last).matches();
     this.tag = isTag ? Integer.parseInt(last) : ELSEWHERE;
     this.tagPosition = keys.length - last.length();
   }

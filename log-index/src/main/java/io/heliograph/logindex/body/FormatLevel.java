@@ -2,7 +2,6 @@ package io.heliograph.logindex.body;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.heliograph.storage.filter.TextRules;
 import java.util.List;
 
 /**
@@ -13,7 +12,7 @@ import java.util.List;
  * Likewise, {@code "level":50} is an error beside pino's {@code msg} or {@code pid}, but not in an
  * order book. The keys come in any order, so such values wait until {@link #severity}.
  */
-final class FormatLevel {
+public final class FormatLevel {
 
   private static final int LEVEL = 1;
   private static final int PRIORITY = 2;
@@ -29,7 +28,7 @@ final class FormatLevel {
   private static final List<String> LOGGER_KEYS =
       List.of("msg", "message", "err", "pid", "hostname");
 
-  private final TextRules rules;
+  private final Names names;
   private boolean isOfLogger;
   private int seen;
   private int key;
@@ -43,19 +42,30 @@ final class FormatLevel {
   /** The severity that a number under a level key would mean to pino or bunyan. */
   private int pino;
 
-  private FormatLevel(TextRules rules, boolean isOfLogger) {
-    this.rules = rules;
+  /** Maps a level's name to its severity number, or to 0. */
+  @FunctionalInterface
+  public interface Names {
+    int severity(byte[] text, int from, int to);
+  }
+
+  private FormatLevel(Names names, boolean isOfLogger) {
+    this.names = names;
     this.isOfLogger = isOfLogger;
   }
 
   /** For a whole body, which can be any data. */
-  static FormatLevel ofBody(TextRules rules) {
-    return new FormatLevel(rules, rules == TextRules.V1);
+  static FormatLevel ofBody() {
+    return new FormatLevel(LevelNames::severity, false);
   }
 
   /** For keys that describe a message, such as a record's attributes. */
-  static FormatLevel ofMetadata(TextRules rules) {
-    return new FormatLevel(rules, true);
+  public static FormatLevel ofMetadata(Names names) {
+    return new FormatLevel(names, true);
+  }
+
+  /** For the metadata that is nested in this record. */
+  FormatLevel nested() {
+    return ofMetadata(names);
   }
 
   /** Notes the next key, and returns whether its value is needed. */
@@ -93,7 +103,7 @@ final class FormatLevel {
   /** Notes the string value of the last key. Returns its severity if that needs no other key. */
   int text(byte[] text, int from, int to) {
     letter = key == MONGO_LEVEL ? LevelNames.ofLetter(text, from, to) : letter;
-    int named = key == LEVEL ? LevelNames.severity(text, from, to, rules) : 0;
+    int named = key == LEVEL ? names.severity(text, from, to) : 0;
     return to - from == 1 && Character.isDigit(text[from]) ? number(text[from] - '0') : named;
   }
 

@@ -8,7 +8,7 @@ import io.heliograph.storage.page.Bytes;
  * element of an array is a value of the array's path. A string along the path that contains JSON is
  * parsed too. Confined to one thread.
  */
-final class JsonFields {
+public final class JsonFields {
 
   /** Maximum nesting depth. Deeper input is treated as malformed. */
   private static final int DEPTH_MAX = 64;
@@ -26,7 +26,7 @@ final class JsonFields {
   }
 
   /** Whether a JSON object, possibly in arrays, starts at {@code from}. A bracket is not enough. */
-  static boolean begins(byte[] text, int from, int end) {
+  public static boolean begins(byte[] text, int from, int end) {
     int at = from;
     while (at < end && (text[at] == '[' || isSpace(text[at]))) {
       at++;
@@ -187,7 +187,7 @@ final class JsonFields {
     return at;
   }
 
-  static boolean isSpace(byte character) {
+  public static boolean isSpace(byte character) {
     return character >= 0 && character <= ' ';
   }
 }

@@ -1,12 +1,11 @@
 package io.heliograph.logindex.body;
 
 import io.heliograph.storage.filter.EscapedText;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 
 /** Detects the log level of a JSON object: a string or number under a known level key. */
-final class JsonLevel {
+public final class JsonLevel {
 
   /** The key of the nested object in which some programs put logging metadata. */
   private static final String LOG = "log";
@@ -17,11 +16,17 @@ final class JsonLevel {
    * Reads the object at {@code from}, which may be truncated.
    *
    * @param headEnd where to stop, unless the level of the object's format may come later
-   * @param isOutermost whether the object is the whole record
    * @return the severity number; 0 if there is none
    */
-  static int of(byte[] text, int from, int headEnd, int to, boolean isOutermost, TextRules rules) {
-    FormatLevel format = isOutermost ? FormatLevel.ofBody(rules) : FormatLevel.ofMetadata(rules);
+  public static int of(byte[] text, int from, int headEnd, int to, FormatLevel format) {
+    return of(text, from, headEnd, to, true, format);
+  }
+
+  /**
+   * @param isOutermost whether the object is the whole record
+   */
+  private static int of(
+      byte[] text, int from, int headEnd, int to, boolean isOutermost, FormatLevel format) {
     int end = headEnd;
     int at = from + 1;
     while (at < end) {
@@ -39,7 +44,7 @@ final class JsonLevel {
       if (hasLevel) {
         level = ofValue(text, value, end, format);
       } else if (isOutermost && text[value] == '{' && LevelKeys.is(LOG, text, key + 1, keyEnd)) {
-        level = of(text, value, end, end, false, rules);
+        level = of(text, value, end, end, false, format.nested());
       }
       int next = level > 0 ? -1 : JsonFields.skip(text, value, end);
       at = next < 0 ? end : JsonFields.space(text, next, end);

@@ -1,7 +1,7 @@
 package io.heliograph.logindex.body;
 
 /** The keys under which programs write a log level. */
-final class LevelKeys {
+public final class LevelKeys {
 
   private static final String[] KEYS = {
     "level", "lvl", "severity", "loglevel", "levelname", "severitytext"
@@ -13,7 +13,7 @@ final class LevelKeys {
   private LevelKeys() {}
 
   /** Whether a key is a level key, ignoring case and separators. */
-  static boolean isLevel(byte[] text, int from, int to) {
+  public static boolean isLevel(byte[] text, int from, int to) {
     if (to - from < 3 || to - from > LENGTH_MAX || "lLsS._-@".indexOf(text[from]) < 0) {
       // Serilog's compact format
       return to - from == 2 && text[from] == '@' && text[from + 1] == 'l';

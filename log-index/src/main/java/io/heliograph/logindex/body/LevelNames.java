@@ -2,7 +2,6 @@ package io.heliograph.logindex.body;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.heliograph.storage.filter.TextRules;
 import java.util.Locale;
 
 /** Maps the level names of logging libraries and syslog to OTLP severity numbers. */
@@ -20,11 +19,6 @@ public final class LevelNames {
 
   /** Returns the severity number of {@code text[from, to)}, ignoring case; 0 if it is unknown. */
   public static int severity(byte[] text, int from, int to) {
-    return severity(text, from, to, TextRules.CURRENT);
-  }
-
-  /** The same, for the names that the given rules know. */
-  public static int severity(byte[] text, int from, int to, TextRules rules) {
     int begin = from;
     int end = to;
     while (begin < end && JsonFields.isSpace(text[begin])) {
@@ -35,47 +29,45 @@ public final class LevelNames {
     }
     return end - begin > LENGTH_MAX
         ? 0
-        : severity(new String(text, begin, end - begin, ISO_8859_1), rules);
+        : severity(new String(text, begin, end - begin, ISO_8859_1));
   }
 
-  private static int severity(String name, TextRules rules) {
+  private static int severity(String name) {
     int last = name.length() - 1;
     // OpenTelemetry's short names, such as ERROR2
     if (last > 0 && name.charAt(last) >= '1' && name.charAt(last) <= '4') {
-      int first = severity(name.substring(0, last), rules);
+      int first = severity(name.substring(0, last));
       return first % 4 == 1 ? first + name.charAt(last) - '1' : 0;
     }
-    String lowerCase = name.toLowerCase(Locale.ROOT);
-    return switch (lowerCase) {
-      case "trace", "trc", "trce", "verbose", "vrb", "finest", "finer" -> 1;
-      case "debug", "dbg", "dbug", "fine" -> 5;
+    return switch (name.toLowerCase(Locale.ROOT)) {
+      case "trace", "trac", "trc", "trce", "verbose", "vrb", "finest", "finer" -> 1;
+      case "debug", "debu", "dbg", "dbug", "fine" -> 5;
       case "info", "inf", "information", "informational" -> INFO;
       case "notice" -> 10;
       case "warn", "warning", "wrn" -> 13;
-      case "error", "err", "severe", "fail" -> 17;
-      case "fatal", "ftl", "critical", "crit", "alert", "emergency", "emerg", "panic" -> 21;
-
-      default -> rules == TextRules.V1 ? 0 : ofNameSinceV2(lowerCase);
-    };
-  }
-
-  private static int ofNameSinceV2(String name) {
-    return switch (name) {
-      case "trac" -> 1;
-      case "debu" -> 5;
-      case "erro", "eror" -> 17;
-      case "fata", "dpanic" -> 21;
+      case "error", "erro", "eror", "err", "severe", "fail" -> 17;
+      case "fatal",
+          "fata",
+          "ftl",
+          "critical",
+          "crit",
+          "alert",
+          "emergency",
+          "emerg",
+          "panic",
+          "dpanic" ->
+          21;
       default -> 0;
     };
   }
 
   /** Returns the severity number of a syslog priority, which may include a facility. */
-  static int ofSyslog(int priority) {
+  public static int ofSyslog(int priority) {
     return OF_SYSLOG[priority % OF_SYSLOG.length];
   }
 
   /** Returns the severity number of a letter of glog or MongoDB, or of MongoDB's D1 to D5; or 0. */
-  static int ofLetter(byte[] text, int from, int to) {
+  public static int ofLetter(byte[] text, int from, int to) {
     boolean hasDigit = to - from == 2 && text[from] == 'D' && Character.isDigit(text[from + 1]);
     int index = to - from == 1 || hasDigit ? "DIWEF".indexOf(text[from]) : -1;
     return index < 0 ? 0 : 5 + 4 * index;

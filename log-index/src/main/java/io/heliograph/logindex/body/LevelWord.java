@@ -2,7 +2,6 @@ package io.heliograph.logindex.body;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.heliograph.storage.filter.TextRules;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,16 +33,14 @@ final class LevelWord {
   private final byte[] text;
   private final int from;
   private final int end;
-  private final TextRules rules;
 
   /** Whether a word other than a timestamp or number has been seen. */
   private boolean hasName;
 
-  LevelWord(byte[] text, int from, int end, TextRules rules) {
+  LevelWord(byte[] text, int from, int end) {
     this.text = text;
     this.from = from;
     this.end = end;
-    this.rules = rules;
   }
 
   /** Notes a word that is not the level. */
@@ -53,9 +50,6 @@ final class LevelWord {
 
   /** Returns the severity number of {@code text[word, stop)}, or 0 if it is not the level. */
   int severity(int word, int stop) {
-    if (rules == TextRules.V1) {
-      return LevelWordV1.severity(text, from, word, stop, end, hasName);
-    }
     if (!Character.isLetter(text[word])) {
       return 0;
     }

@@ -3,7 +3,6 @@ package io.heliograph.logindex.body;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.heliograph.storage.filter.EscapedText;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 import java.util.regex.Matcher;
@@ -25,14 +24,10 @@ final class LineLevel {
   /** A syslog message begins with 8 times its facility plus its severity, at most 191. */
   private static final Pattern PRIORITY = Pattern.compile("<(0?\\d?\\d|1[0-8]\\d|19[01])>");
 
-  private final TextRules rules;
-
-  LineLevel(TextRules rules) {
-    this.rules = rules;
-  }
+  private LineLevel() {}
 
   /** Returns the severity number of the line's level, or 0 if it has none. */
-  int of(byte[] text, int from, int to) {
+  static int of(byte[] text, int from, int to) {
     int end = Math.min(to, from + HEAD_BYTES);
     int priority = from < end && text[from] == '<' ? ofPriority(text, from, end) : 0;
     // Forwarders give every line of a program the priority info or notice, whatever it says.
@@ -51,20 +46,20 @@ final class LineLevel {
     return priority.lookingAt() ? LevelNames.ofSyslog(Integer.parseInt(priority.group(1))) : 0;
   }
 
-  static String start(byte[] text, int from, int end) {
+  private static String start(byte[] text, int from, int end) {
     return new String(text, from, Math.min(end - from, 24), ISO_8859_1);
   }
 
-  private int ofShown(byte[] text, int from, int end, int lineEnd) {
+  private static int ofShown(byte[] text, int from, int end, int lineEnd) {
     int words = 0;
-    LevelWord word = new LevelWord(text, from, end, rules);
+    LevelWord word = new LevelWord(text, from, end);
     int at = from;
     while (at < end) {
       if (text[at] == '"') {
         at = Math.max(at, EscapedText.closingQuote(text, at + 1, end)) + 1;
-      } else if (text[at] == '{' && beginsObject(text, at, end)) {
-        return JsonLevel.of(text, at, end, lineEnd, true, rules);
-      } else if (isNoBreakSpace(text, at, end)) {
+      } else if (text[at] == '{' && JsonFields.begins(text, at, end) && text[at + 1] != '}') {
+        return JsonLevel.of(text, at, end, lineEnd, FormatLevel.ofBody());
+      } else if (LevelWord.isNoBreakSpace(text, at, end)) {
         words++;
         at += 2;
       } else if (!isWordByte(text[at])) {
@@ -72,7 +67,7 @@ final class LineLevel {
         at++;
       } else {
         int stop = at;
-        while (stop < end && isWordByte(text[stop]) && !isNoBreakSpace(text, stop, end)) {
+        while (stop < end && isWordByte(text[stop]) && !LevelWord.isNoBreakSpace(text, stop, end)) {
           stop++;
         }
         boolean isKey = stop < end && text[stop] == '=';
@@ -90,17 +85,9 @@ final class LineLevel {
     return 0;
   }
 
-  private boolean beginsObject(byte[] text, int at, int end) {
-    return JsonFields.begins(text, at, end) && (rules == TextRules.V1 || text[at + 1] != '}');
-  }
-
-  private boolean isNoBreakSpace(byte[] text, int at, int end) {
-    return rules != TextRules.V1 && LevelWord.isNoBreakSpace(text, at, end);
-  }
-
   /** Consecutive spaces count as one. */
-  private boolean isPadding(byte[] text, int from, int at) {
-    return rules != TextRules.V1 && at > from && text[at - 1] == ' ';
+  private static boolean isPadding(byte[] text, int from, int at) {
+    return at > from && text[at - 1] == ' ';
   }
 
   private static boolean isWordByte(byte character) {
@@ -111,7 +98,7 @@ final class LineLevel {
     return character < 0 || Character.isLetter(character);
   }
 
-  private int ofPair(byte[] text, int from, int key, int equals, int end) {
+  private static int ofPair(byte[] text, int from, int key, int equals, int end) {
     if (!isAfter(" \t[({,;|", text, from, key) || !LevelKeys.isLevel(text, key, equals)) {
       return 0;
     }
@@ -119,8 +106,8 @@ final class LineLevel {
     int stop = endOfValue(text, value, end);
     boolean isQuoted = stop - value > 1 && text[value] == '"' && text[stop - 1] == '"';
     return isQuoted
-        ? LevelNames.severity(text, value + 1, stop - 1, rules)
-        : LevelNames.severity(text, value, endOfWord(text, value, stop), rules);
+        ? LevelNames.severity(text, value + 1, stop - 1)
+        : LevelNames.severity(text, value, endOfWord(text, value, stop));
   }
 
   private static int endOfWord(byte[] text, int from, int to) {
@@ -131,21 +118,19 @@ final class LineLevel {
     return at;
   }
 
-  private int endOfValue(byte[] text, int from, int end) {
+  private static int endOfValue(byte[] text, int from, int end) {
     if (from < end && text[from] == '"') {
       int close = EscapedText.closingQuote(text, from + 1, end);
       return close < 0 ? end : close + 1;
     }
     int at = from;
-    while (at < end
-        && !JsonFields.isSpace(text[at])
-        && (rules == TextRules.V1 || text[at] != '|')) {
+    while (at < end && !JsonFields.isSpace(text[at]) && text[at] != '|') {
       at++;
     }
     return at;
   }
 
-  static boolean isAfter(String delimiters, byte[] text, int from, int at) {
+  private static boolean isAfter(String delimiters, byte[] text, int from, int at) {
     return at == from || delimiters.indexOf(text[at - 1]) >= 0;
   }
 }

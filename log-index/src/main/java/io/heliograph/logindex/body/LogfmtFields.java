@@ -1,8 +1,6 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.EscapedText;
-import io.heliograph.storage.filter.TextRules;
 
 /**
  * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
@@ -12,7 +10,7 @@ import io.heliograph.storage.filter.TextRules;
 final class LogfmtFields {
 
   private final BodyPath path;
-  private final TextRules rules;
+  private final BodySyntax syntax;
   private final JsonFields json;
   private final ValueSink sink;
 
@@ -25,9 +23,9 @@ final class LogfmtFields {
   /** Whether the current key is the first after a space. */
   private boolean startsWord;
 
-  LogfmtFields(BodyPath path, TextRules rules, JsonFields json, ValueSink sink) {
+  LogfmtFields(BodyPath path, BodySyntax syntax, JsonFields json, ValueSink sink) {
     this.path = path;
-    this.rules = rules;
+    this.syntax = syntax;
     this.json = json;
     this.sink = sink;
   }
@@ -58,13 +56,9 @@ final class LogfmtFields {
     }
   }
 
-  private int delimiterEnd(byte[] text, int at, int end) {
-    return rules == TextRules.V1 ? at : Escapes.delimiterEnd(text, at, end);
-  }
-
   private int afterDelimiters(byte[] text, int from, int to) {
     for (int at = to - 1; at >= from; at--) {
-      int end = delimiterEnd(text, at, to);
+      int end = syntax.delimiterEnd(text, at, to);
       if (end > at) {
         return end;
       }
@@ -76,7 +70,7 @@ final class LogfmtFields {
    * A delimiter can be part of a value, as in {@code flags=a|b}, unless another pair follows it.
    */
   private boolean endsValue(byte[] text, int at, int end) {
-    int key = delimiterEnd(text, at, end);
+    int key = syntax.delimiterEnd(text, at, end);
     if (key == at) {
       return false;
     }

@@ -1,6 +1,5 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.ByteText;
@@ -19,44 +18,35 @@ public final class RecordLevel {
 
   /** Detects the severity number of a record sent without one. Returns 0 if there is no level. */
   public static int found(LogRecordView logRecord) {
-    return found(logRecord, TextRules.CURRENT);
-  }
-
-  /** The same, by the given rules. */
-  public static int found(LogRecordView logRecord, TextRules rules) {
     Slice text = logRecord.severityText();
     if (!text.isEmpty()) {
-      return LevelNames.severity(text.array(), text.offset(), text.end(), rules);
+      return LevelNames.severity(text.array(), text.offset(), text.end());
     }
-    int level = of(logRecord.attributes(), FormatLevel.ofMetadata(rules));
-    return level > 0 || !logRecord.bodyMessage().isPresent()
-        ? level
-        : ofBody(logRecord.body(), rules);
+    int level = of(logRecord.attributes(), FormatLevel.ofMetadata(LevelNames::severity));
+    return level > 0 || !logRecord.bodyMessage().isPresent() ? level : ofBody(logRecord.body());
   }
 
-  private static int ofBody(AnyValueView body, TextRules rules) {
+  private static int ofBody(AnyValueView body) {
     Slice content = body.content();
     return switch (body.type()) {
-      case STRING -> ofLine(content, rules);
-      case BYTES ->
-          rules.isExtended() ? ByteText.of(content).map(text -> ofLine(text, rules)).orElse(0) : 0;
-      case KVLIST -> ofMap(body.kvlist(), rules);
+      case STRING -> ofLine(content);
+      case BYTES -> ByteText.of(content).map(RecordLevel::ofLine).orElse(0);
+      case KVLIST -> ofMap(body.kvlist());
       case EMPTY, BOOL, INT, DOUBLE, ARRAY, STRING_INDEX -> 0;
     };
   }
 
-  private static int ofLine(Slice line, TextRules rules) {
-    return new LineLevel(rules).of(line.array(), line.offset(), line.end());
+  private static int ofLine(Slice line) {
+    return LineLevel.of(line.array(), line.offset(), line.end());
   }
 
-  private static int ofMap(AttributesView body, TextRules rules) {
-    int level = of(body, FormatLevel.ofBody(rules));
-    return level > 0 || rules == TextRules.V1
-        ? level
-        : ClusterEvent.ofMap(body).map(ClusterEvent::severity).orElse(0);
+  private static int ofMap(AttributesView body) {
+    int level = of(body, FormatLevel.ofBody());
+    return level > 0 ? level : ClusterEvent.ofMap(body).map(ClusterEvent::severity).orElse(0);
   }
 
-  private static int of(AttributesView entries, FormatLevel format) {
+  /** The level that the keys and values of one record name, or 0. */
+  public static int of(AttributesView entries, FormatLevel format) {
     for (int i = 0; i < entries.size(); i++) {
       KeyValueView entry = entries.at(i);
       Slice key = entry.key();

@@ -11,8 +11,7 @@ import java.util.List;
 
 /**
  * The trace and the span of a log record. Searches, correlation, analyses and retention all use
- * this definition. Stored decisions depend on it, so a change needs new {@link
- * io.heliograph.storage.filter.TextRules}.
+ * this definition. Stored decisions depend on it, so a change needs a new version of their frames.
  *
  * <p>The record's own fields come first. A shipper of files does not set them, so otherwise its
  * attributes and then its body are searched for {@linkplain WrittenIds written IDs}.

@@ -26,8 +26,7 @@ import java.util.stream.IntStream;
  * @param sampledRecords the records that were read if counts are estimates; else 0
  * @param samplingInterval at least one in this many records of a baseline was examined
  * @param statistics completeness and cost of the scan
- * @param errorInterval as {@code samplingInterval}, for errors. A released shard reads all, and
- *     sends 0
+ * @param errorInterval as {@code samplingInterval}, for errors
  */
 public record PartialPatterns(
     TemplateTable templates,
@@ -94,7 +93,7 @@ public record PartialPatterns(
       result =
           result.withIncompleteWarning("rare patterns were omitted: too many distinct patterns");
     }
-    // A released shard reports the sample of a comparison only by its interval.
+    // A baseline can be a sample although none of its records matched.
     return samplingInterval == 1 || sampledRecords > 0
         ? result
         : result.withWarning(

@@ -88,7 +88,7 @@ record PatternDeletion(PatternSummary summary, PatternSummary deleted, SliceDele
       String template = text(deleted, subtracted, cell);
       List<Integer> owners = owners(texts, template);
       boolean mayBeOmitted = left[counts.size()] >= rest;
-      for (int owner : owners.isEmpty() && !mayBeOmitted ? olderOwners(texts, template) : owners) {
+      for (int owner : owners.isEmpty() && !mayBeOmitted ? wordOwners(texts, template) : owners) {
         long taken = Math.min(rest, left[owner]);
         left[owner] -= taken;
         rest -= taken;
@@ -110,11 +110,11 @@ record PatternDeletion(PatternSummary summary, PatternSummary deleted, SliceDele
   }
 
   /**
-   * The cells that have all words of a template, shortest first. A frozen summary keeps the
-   * templates of an older release, which had more words: a FIX message's symbol, or the whole map
-   * of a Kubernetes event.
+   * The cells that have all words of a template, shortest first. A frozen summary is never rebuilt,
+   * so its templates can have more words than a record gets today: a FIX message's symbol, or the
+   * whole map of a Kubernetes event.
    */
-  static List<Integer> olderOwners(List<String> texts, String template) {
+  static List<Integer> wordOwners(List<String> texts, String template) {
     Set<String> words = words(template);
     return IntStream.range(0, texts.size())
         .filter(cell -> !words.isEmpty() && words(texts.get(cell)).containsAll(words))

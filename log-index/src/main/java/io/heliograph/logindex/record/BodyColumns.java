@@ -4,7 +4,6 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
@@ -29,15 +28,13 @@ final class BodyColumns {
   private static final ColumnKey LEAVES = ColumnKey.intrinsic("leaves");
 
   private final PageReader page;
-  private final TextRules rules;
   private final BodyTypes types;
   private final Map<String, List<BodyFields>> fields = new HashMap<>();
   private @Nullable List<Values> values;
   private @Nullable TypedBodies textsOfBytes;
 
-  BodyColumns(PageReader page, TextRules rules) {
+  BodyColumns(PageReader page) {
     this.page = page;
-    this.rules = rules;
     this.types = new BodyTypes(page.longs(RecordColumns.BODY_TYPE));
   }
 
@@ -111,15 +108,15 @@ final class BodyColumns {
 
   private List<Values> withTextsOfBytes() {
     List<Values> found = byType();
-    if (hasReadableBytes()) {
+    if (hasBytes()) {
       TypedBodies texts = textsOfBytes();
       found.add(new Values.Text(texts.column(), ValueRows.parents(texts.rows(), types.rowCount())));
     }
     return found;
   }
 
-  private boolean hasReadableBytes() {
-    return rules.isExtended() && types.count(ValueType.BYTES) > 0;
+  private boolean hasBytes() {
+    return types.count(ValueType.BYTES) > 0;
   }
 
   private TypedBodies textsOfBytes() {
@@ -135,7 +132,7 @@ final class BodyColumns {
 
   /** See {@link RecordPage#textOfBytes}. */
   Optional<Bytes> textOfBytes(int row) {
-    int index = hasReadableBytes() ? Arrays.binarySearch(textsOfBytes().rows(), row) : -1;
+    int index = hasBytes() ? Arrays.binarySearch(textsOfBytes().rows(), row) : -1;
     return index < 0 ? Optional.empty() : Optional.of(textsOfBytes().column().at(index));
   }
 
@@ -165,19 +162,18 @@ final class BodyColumns {
   private List<BodyFields> find(String path) {
     List<BodyFields> found = new ArrayList<>();
     if (types.count(ValueType.STRING) > 0) {
-      found.add(BodyFields.find(path, rules, texts(), types.rowCount(), BodyFieldReader::text));
+      found.add(BodyFields.find(path, texts(), types.rowCount(), BodyFieldReader::text));
     }
-    if (hasReadableBytes()) {
-      found.add(
-          BodyFields.find(path, rules, textsOfBytes(), types.rowCount(), BodyFieldReader::text));
+    if (hasBytes()) {
+      found.add(BodyFields.find(path, textsOfBytes(), types.rowCount(), BodyFieldReader::text));
     }
     if (types.count(ValueType.KVLIST) > 0) {
       TypedBodies maps = bodies(ValueType.KVLIST, RecordColumns.BODY_KVLIST);
-      found.add(BodyFields.find(path, rules, maps, types.rowCount(), BodyFieldReader::kvlist));
+      found.add(BodyFields.find(path, maps, types.rowCount(), BodyFieldReader::kvlist));
     }
     if (types.count(ValueType.ARRAY) > 0) {
       TypedBodies arrays = bodies(ValueType.ARRAY, RecordColumns.BODY_ARRAY);
-      found.add(BodyFields.find(path, rules, arrays, types.rowCount(), BodyFieldReader::array));
+      found.add(BodyFields.find(path, arrays, types.rowCount(), BodyFieldReader::array));
     }
     return found;
   }

@@ -1,10 +1,10 @@
 package io.heliograph.logindex.record;
 
 import io.heliograph.logindex.body.BodyFieldReader;
+import io.heliograph.logindex.body.BodySyntax;
 import io.heliograph.logindex.body.ValueSink;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.PageBuilder;
@@ -44,10 +44,9 @@ final class BodyFields {
     this.found = found;
   }
 
-  static BodyFields find(
-      String path, TextRules rules, TypedBodies bodies, int rowCount, Search search) {
+  static BodyFields find(String path, TypedBodies bodies, int rowCount, Search search) {
     try (Collector collector = new Collector()) {
-      BodyFieldReader reader = new BodyFieldReader(path, rules, collector);
+      BodyFieldReader reader = new BodyFieldReader(path, BodySyntax.STANDARD, collector);
       BytesColumn column = bodies.column();
       for (int entry = 0; entry < column.entryCount(); entry++) {
         collector.entry = entry;

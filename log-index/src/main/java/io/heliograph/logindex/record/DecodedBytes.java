@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * The values in a column of bytes that are {@linkplain ByteText text}. They are decoded when a page
- * is read, so it stores only the bytes as sent, and the pages of earlier releases have them too.
+ * is read, so it stores only the bytes as sent.
  *
  * @param texts a temporary column
  * @param values for each text, its position among the values of bytes

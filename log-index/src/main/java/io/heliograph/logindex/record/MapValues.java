@@ -4,13 +4,12 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Finds values inside map attributes: {@code order.city} is {@code city} in {@code order}. */
-final class MapValues {
+public final class MapValues {
 
   private MapValues() {}
 
@@ -20,7 +19,7 @@ final class MapValues {
    * @param attributes the records' attributes
    * @param key the map's key, a dot and the path within the map
    */
-  static List<Values> find(AttributeColumns attributes, String key) {
+  public static List<Values> find(AttributeColumns attributes, String key) {
     List<Values> found = new ArrayList<>();
     if (Bytes.utf8(key).length() <= MapTerms.KEY_BYTES_MAX) {
       for (int stop = key.indexOf('.'); stop >= 0; stop = key.indexOf('.', stop + 1)) {
@@ -41,12 +40,7 @@ final class MapValues {
           if (type == ValueType.KVLIST && values.get() instanceof Values.Binary maps) {
             TypedBodies bodies = new TypedBodies(maps.column(), rows);
             found.addAll(
-                BodyFields.find(
-                        path,
-                        TextRules.CURRENT,
-                        bodies,
-                        attributes.rowCount(),
-                        BodyFieldReader::attribute)
+                BodyFields.find(path, bodies, attributes.rowCount(), BodyFieldReader::attribute)
                     .values());
           }
         });

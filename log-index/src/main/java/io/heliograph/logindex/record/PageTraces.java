@@ -58,8 +58,7 @@ final class PageTraces {
 
   private boolean mayBeWritten(int row) {
     BitColumn marks = page.bits(RecordColumns.TRACE_WRITTEN);
-    return records.rules().isExtended()
-        && (marks.count() > 0 ? marks.at(row) : records.sentTraceIds().isEmpty(row));
+    return marks.count() > 0 ? marks.at(row) : records.sentTraceIds().isEmpty(row);
   }
 
   private RecordTrace written(int row) {

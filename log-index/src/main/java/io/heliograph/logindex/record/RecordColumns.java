@@ -31,7 +31,7 @@ final class RecordColumns {
 
   /**
    * For records without a severity number: the severity detected by {@link
-   * io.heliograph.logindex.body.RecordLevel}, or 0.
+   * io.heliograph.logindex.body.RecordLevel} when the page was written, or 0. Optional.
    */
   static final ColumnKey FOUND_SEVERITY = ColumnKey.intrinsic("severity.found");
 
@@ -48,8 +48,8 @@ final class RecordColumns {
   static final ColumnKey SPAN_ID = ColumnKey.intrinsic("span.id");
 
   /**
-   * Whether a record without a trace ID may have one in its attributes or its body. Absent in the
-   * pages of release 6fe9f85 and earlier ones, where any record may.
+   * Whether a record without a trace ID may have one in its attributes or its body. Optional:
+   * without it, any record may.
    */
   static final ColumnKey TRACE_WRITTEN = ColumnKey.intrinsic("trace.written");
 

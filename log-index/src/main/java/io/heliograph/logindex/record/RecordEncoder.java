@@ -52,16 +52,6 @@ public final class RecordEncoder {
     return page.longs(RecordColumns.TIME_FORM).at(row) == TimeForm.NONE;
   }
 
-  /** The order time in releases up to 6fe9f85, which took a time in a wrong unit as it is. */
-  long earlierOrderTime(int row) {
-    long form = page.longs(RecordColumns.TIME_FORM).at(row);
-    long time = time(row, form);
-    if (time == 0) {
-      time = TimeForm.hasObserved(form) ? observedTime(row) : records.orderTimes().at(row);
-    }
-    return TimeForm.clamp(time);
-  }
-
   private long time(int row, long form) {
     return switch (TimeForm.kind(form)) {
       case TimeForm.SAME -> records.orderTimes().at(row);

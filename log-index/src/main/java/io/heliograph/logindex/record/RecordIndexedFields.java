@@ -167,8 +167,8 @@ public enum RecordIndexedFields implements IndexedFields {
   }
 
   @Override
-  public Candidates unindexed(Filter.Leaf leaf) {
-    return ReleasedPages.of(leaf);
+  public Candidates stalePages(Filter.Leaf leaf) {
+    return FormerRules.installed().stalePages(leaf);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.logindex.body.RecordLevel;
 import io.heliograph.logindex.body.RecordTrace;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
@@ -10,7 +11,6 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.origin.OriginEncoder;
@@ -22,8 +22,8 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.usage.RowSizes;
+import io.heliograph.wire.log.LogRecordView;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +43,12 @@ public final class RecordPage implements ColumnResolver {
 
   private final PageReader page;
   private final Predicate<Filter> index;
-  private final TextRules rules;
   private final Map<Level, AttributeColumns> attributes = new EnumMap<>(Level.class);
   private @Nullable FrameParts parts;
   private @Nullable BodyColumns bodies;
   private @Nullable PageTraces traces;
   private @Nullable LongColumn severities;
+  private boolean detectsLevels;
 
   public RecordPage(PageReader page) {
     this(page, _ -> true);
@@ -58,22 +58,8 @@ public final class RecordPage implements ColumnResolver {
    * @param index implements {@link #canMatch}
    */
   public RecordPage(PageReader page, Predicate<Filter> index) {
-    this(page, index, TextRules.CURRENT);
-  }
-
-  /** Reads body fields and detected levels by the given rules. */
-  public RecordPage(PageReader page, TextRules rules) {
-    this(page, _ -> true, rules);
-  }
-
-  private RecordPage(PageReader page, Predicate<Filter> index, TextRules rules) {
     this.page = page;
     this.index = index;
-    this.rules = rules;
-  }
-
-  public TextRules rules() {
-    return rules;
   }
 
   @Override
@@ -91,53 +77,48 @@ public final class RecordPage implements ColumnResolver {
     return page.longs(RecordColumns.ORDER_TIME);
   }
 
-  /**
-   * The times by which a deletion or a thinning decision selects rows. A replay gives a record with
-   * a timestamp in milliseconds a recent order time, but the release that wrote the deletion had it
-   * in 1970, and so spared it.
-   */
-  public LongColumn orderTimesByRules() {
-    if (rules.isExtended()) {
-      return orderTimes();
-    }
-    long[] times = orderTimes().toArray();
-    LongColumn forms = page.longs(RecordColumns.TIME_FORM);
-    RecordEncoder encoder = new RecordEncoder(this);
-    for (int row = 0; row < times.length; row++) {
-      if (TimeForm.kind(forms.at(row)) != TimeForm.SAME) {
-        times[row] = encoder.earlierOrderTime(row);
-      }
-    }
-    return LongColumn.of(times);
-  }
-
   /** The severity of each row: the number as sent, else the detected one, else 0. */
   public LongColumn severities() {
     if (severities == null) {
-      severities = severities(page.longs(RecordColumns.FOUND_SEVERITY));
+      severities =
+          detectsLevels ? detectSeverities() : severities(page.longs(RecordColumns.FOUND_SEVERITY));
     }
     return severities;
   }
 
-  /* Merges in the detected severities, which older pages do not have. */
   private LongColumn severities(LongColumn found) {
     LongColumn sent = page.longs(RecordColumns.SEVERITY);
-    if (rules.detectsLevelsAgain()) {
-      EarlierLevels levels = new EarlierLevels(this);
-      long[] all = sent.toArray();
-      Arrays.setAll(all, row -> all[row] == 0 ? levels.detect(row) : all[row]);
-      return LongColumn.of(all);
-    }
     if (found.count() == 0) {
       return sent;
     }
     long[] all = sent.toArray();
-    EarlierLevels earlier = rules == TextRules.CURRENT ? null : new EarlierLevels(this);
     int next = 0;
     for (int row = 0; row < all.length; row++) {
       if (all[row] == 0) {
-        long stored = found.at(next++);
-        all[row] = earlier == null ? stored : earlier.of(row, stored);
+        all[row] = found.at(next++);
+      }
+    }
+    return LongColumn.of(all);
+  }
+
+  /**
+   * Returns the page with levels that are detected now, not stored. A stored level is that of the
+   * program that wrote the page, so it can differ between replicas, and change with a restore.
+   */
+  public static RecordPage withFreshLevels(PageReader columns) {
+    RecordPage page = new RecordPage(columns);
+    page.detectsLevels = true;
+    return page;
+  }
+
+  private LongColumn detectSeverities() {
+    RecordEncoder encoder = new RecordEncoder(this);
+    LogRecordView view = new LogRecordView();
+    long[] all = page.longs(RecordColumns.SEVERITY).toArray();
+    for (int row = 0; row < all.length; row++) {
+      if (all[row] == 0) {
+        Bytes message = encoder.record(row);
+        all[row] = RecordLevel.found(view.wrap(message.unsafeArray(), 0, message.length()));
       }
     }
     return LongColumn.of(all);
@@ -274,7 +255,7 @@ public final class RecordPage implements ColumnResolver {
 
   BodyColumns bodies() {
     if (bodies == null) {
-      bodies = new BodyColumns(page, rules);
+      bodies = new BodyColumns(page);
     }
     return bodies;
   }
@@ -431,9 +412,7 @@ public final class RecordPage implements ColumnResolver {
 
   private void addWithText(List<Values> found, Values values) {
     found.add(values);
-    if (rules.isExtended()
-        && values instanceof Values.Binary bytes
-        && bytes.type() == ValueType.BYTES) {
+    if (values instanceof Values.Binary bytes && bytes.type() == ValueType.BYTES) {
       found.add(DecodedBytes.of(bytes));
     }
   }

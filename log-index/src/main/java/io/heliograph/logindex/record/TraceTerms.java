@@ -2,14 +2,12 @@ package io.heliograph.logindex.record;
 
 import com.google.common.primitives.Longs;
 import io.heliograph.logindex.body.HexRuns;
-import io.heliograph.storage.attribute.AttributeTerms;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Selects the pages with the records of a {@linkplain io.heliograph.logindex.body.RecordTrace
@@ -24,28 +22,6 @@ final class TraceTerms {
 
   /** A term for a page with marked records, so that a search for any trace ID finds it. */
   private static final Bytes MARKED = Bytes.copyOf(new byte[1]);
-
-  /**
-   * A release indexed an attribute's value only together with its key. These are the usual keys.
-   */
-  private static final List<Bytes> RELEASED_KEYS =
-      List.of(
-              "trace_id",
-              "traceId",
-              "traceID",
-              "TraceId",
-              "TraceID",
-              "traceid",
-              "trace.id",
-              "trace-id",
-              "trace",
-              "otelTraceID",
-              "dd.trace_id",
-              "X-B3-TraceId",
-              "@tr")
-          .stream()
-          .map(Bytes::utf8)
-          .toList();
 
   private TraceTerms() {}
 
@@ -71,21 +47,6 @@ final class TraceTerms {
       terms.add(word("0x" + digits));
     }
     terms.add(word(digits(id).getFirst().substring(XRAY_TIME_DIGITS)));
-    return Candidates.anyOf(terms);
-  }
-
-  /** The pages of a release with the ID as the whole value of a usual attribute. */
-  static Candidates inReleasedAttributes(Bytes id) {
-    List<Candidates> terms = new ArrayList<>();
-    for (String digits : digits(id)) {
-      for (String value : List.of(digits, digits.toUpperCase(Locale.ROOT))) {
-        for (Bytes key : RELEASED_KEYS) {
-          terms.add(
-              new Candidates.Term(
-                  AttributeTerms.VALUE_FIELD, AttributeTerms.textTerm(key, Bytes.utf8(value))));
-        }
-      }
-    }
     return Candidates.anyOf(terms);
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param cost the work that the search did
  * @param truncation present if a limit stopped the search; it follows from the warnings unless the
  *     search knows what it covered
- * @param sample present if counts are estimates; a released shard does not send it
+ * @param sample present if counts are estimates
  */
 public record ResultStatistics(
     boolean complete,

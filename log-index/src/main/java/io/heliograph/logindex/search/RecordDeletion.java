@@ -1,5 +1,8 @@
 package io.heliograph.logindex.search;
 
+import io.heliograph.consumer.RowDeletion;
+import io.heliograph.logindex.record.FormerRules;
+import io.heliograph.logindex.record.PageRows;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.record.RecordPageCopy;
@@ -8,7 +11,7 @@ import io.heliograph.storage.filter.ErrorWords;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
-import io.heliograph.storage.filter.TextRules;
+import io.heliograph.storage.filter.WordMatcher;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -21,23 +24,51 @@ import java.util.Set;
 
 /** Deletes the records that match a filter. Only one page is decoded at a time. */
 public record RecordDeletion(
-    Filter filter, TextRules rules, PageFilter compiled, Candidates candidates, TimeRange range)
+    Filter filter, WordMatcher words, PageRows rows, Candidates candidates, TimeRange range)
     implements PageEdit {
 
   /**
-   * Compiles a deletion. The index has the words of all rules, but only the stored levels, so it
-   * cannot select pages by levels that are detected again. The index of a release also lacks most
-   * trace IDs in attributes, so a deletion by trace reads all its pages.
+   * Compiles a deletion. The index has only the stored levels, so it cannot select pages by levels
+   * that are detected again. A stale page also lacks the terms of most trace IDs in attributes, so
+   * a deletion by trace reads all of those.
    *
    * @throws IllegalArgumentException if the filter is malformed
    */
-  public static RecordDeletion of(Filter filter, TimeRange range, TextRules rules) {
-    Candidates candidates =
-        RecordQuery.of(rules == TextRules.CURRENT ? filter : withAnyLevel(filter)).candidates();
-    if (rules.isExtended() && readsTraceId(filter)) {
-      candidates = Candidates.anyOf(List.of(candidates, ErrorWords.UNEXTENDED_PAGES));
+  public static RecordDeletion of(RowDeletion deletion) {
+    Filter filter = deletion.filter();
+    TimeRange range = deletion.range();
+    Candidates candidates = RecordQuery.of(withAnyLevel(filter)).candidates();
+    if (readsTraceId(filter)) {
+      candidates = Candidates.anyOf(List.of(candidates, ErrorWords.STALE_PAGES));
     }
-    return new RecordDeletion(filter, rules, PageFilter.compile(filter, rules), candidates, range);
+    WordMatcher words = words(deletion);
+    PageFilter compiled = PageFilter.compile(filter, words);
+    PageRows rows =
+        deletion.isCurrent()
+            ? (page, budget) -> matching(compiled, range, RecordPage.withFreshLevels(page), budget)
+            : FormerRules.installed().deletedBy(deletion);
+    return new RecordDeletion(filter, words, rows, candidates, range);
+  }
+
+  /** Compiles a deletion that has no frame yet, such as for a preview. */
+  public static RecordDeletion of(Filter filter, TimeRange range, boolean includesEscaped) {
+    return of(RowDeletion.ofLogs(filter, range, includesEscaped));
+  }
+
+  /** Finds the words of a deletion, also in summaries and in the quotes of documents. */
+  public static WordMatcher words(RowDeletion deletion) {
+    return deletion.isCurrent()
+        ? WordMatcher.of(deletion.includesEscaped())
+        : FormerRules.installed().words(deletion);
+  }
+
+  private static RowSet matching(
+      PageFilter filter, TimeRange range, RecordPage page, SearchBudget budget) {
+    RowSet rows = filter.evaluate(page, budget);
+    if (!rows.isEmpty()) {
+      range.retain(rows, page.orderTimes());
+    }
+    return rows;
   }
 
   private static boolean readsTraceId(Filter filter) {
@@ -72,12 +103,7 @@ public record RecordDeletion(
 
   @Override
   public RowSet deleted(PageReader columns, SearchBudget budget) {
-    RecordPage page = new RecordPage(columns, rules);
-    RowSet rows = compiled.evaluate(page, budget);
-    if (!rows.isEmpty()) {
-      range.retain(rows, page.orderTimesByRules());
-    }
-    return rows;
+    return rows.of(columns, budget);
   }
 
   @Override

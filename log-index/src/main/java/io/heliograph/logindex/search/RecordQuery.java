@@ -2,19 +2,13 @@ package io.heliograph.logindex.search;
 
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordIndexedFields;
-import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.SharedPageFilter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /**
  * A query for records, with their sort order.
@@ -43,24 +37,6 @@ public record RecordQuery(
   /** The same for all time, oldest first. */
   public static RecordQuery of(Filter filter) {
     return of(filter, TimeRange.ALL, ScanOrder.OLDEST_FIRST);
-  }
-
-  /**
-   * The same for a thinning decision, which matches each page by the {@linkplain RecordPage#rules
-   * rules that it is read with}. The candidates are valid only for the current rules.
-   */
-  public static RecordQuery byRulesOfPage(Function<TextRules, Filter> filters) {
-    RecordQuery current = of(filters.apply(TextRules.CURRENT));
-    Map<TextRules, PageMatcher> matchers =
-        new ConcurrentHashMap<>(Map.of(TextRules.CURRENT, current.matcher));
-    Function<TextRules, PageMatcher> compiler =
-        rules -> SharedPageFilter.compile(filters.apply(rules), rules)::evaluate;
-    return new RecordQuery(
-        current.candidates,
-        (page, among, budget) ->
-            matchers.computeIfAbsent(page.rules(), compiler).match(page, among, budget),
-        current.range,
-        current.order);
   }
 
   /**

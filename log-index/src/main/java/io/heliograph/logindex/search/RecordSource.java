@@ -1,11 +1,10 @@
 package io.heliograph.logindex.search;
 
-import com.google.common.collect.MapMaker;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.logindex.record.FormerRules;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.logindex.record.ReleasedPages;
 import io.heliograph.logindex.result.Aggregated;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.storage.aggregate.Accumulator;
@@ -79,9 +78,6 @@ public final class RecordSource {
 
   private final Map<Filter, Candidates> candidatesOfParts = new ConcurrentHashMap<>();
 
-  /** By the identity of a query's candidates; empty if they do not depend on bytes. */
-  private final Map<Candidates, Optional<Candidates>> withoutBytes =
-      new MapMaker().weakKeys().makeMap();
 
   /** Reads all frames of the snapshot. */
   public RecordSource(SearchSnapshot snapshot, SearchBudget budget) {
@@ -359,10 +355,8 @@ public final class RecordSource {
     if (rows.isEmpty()) {
       return Optional.empty();
     }
-    boolean hasBytes = new RecordPage(columns).hasBytesBodies();
-    RecordPage page =
-        new RecordPage(columns, part -> hasBytes || scanned.canMatch(candidates(part)));
-    if (!hasBytes && isOnlyForBytes(query, scanned)) {
+    RecordPage page = new RecordPage(columns, part -> scanned.canMatch(candidates(part)));
+    if (!summary.ranges().contains(ErrorWords.INDEXED) && isRuledOut(query, scanned, page)) {
       return Optional.empty();
     }
     if (rest != null) {
@@ -394,23 +388,13 @@ public final class RecordSource {
 
   private Candidates candidates(Filter part) {
     return candidatesOfParts.computeIfAbsent(
-        part,
-        _ ->
-            ReleasedPages.withoutBytes(
-                CandidateDerivation.derive(part, RecordIndexedFields.INSTANCE)));
+        part, _ -> CandidateDerivation.derive(part, RecordIndexedFields.INSTANCE));
   }
 
-  /** Whether a release's page was selected only because it might have a body of bytes. */
-  private boolean isOnlyForBytes(RecordQuery query, ScannedPage scanned) {
-    if (scanned.summary().ranges().contains(ErrorWords.INDEXED)) {
-      return false;
-    }
-    return withoutBytes
-        .computeIfAbsent(
-            query.candidates(),
-            all -> Optional.of(ReleasedPages.withoutBytes(all)).filter(fewer -> !fewer.equals(all)))
-        .filter(fewer -> !scanned.canMatch(fewer))
-        .isPresent();
+  /** Whether a stale page was selected only for a column that it turns out to lack. */
+  private static boolean isRuledOut(RecordQuery query, ScannedPage scanned, RecordPage page) {
+    Candidates fewer = FormerRules.installed().narrow(query.candidates(), page);
+    return !fewer.equals(query.candidates()) && !scanned.canMatch(fewer);
   }
 
   private static void remove(RowSet rows, int from, int to) {

@@ -3,10 +3,8 @@ package io.heliograph.logindex.search;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.Selection;
 import io.heliograph.storage.thinning.Thinning;
 import io.heliograph.storage.thinning.TraceSet;
@@ -40,17 +38,9 @@ public final class RemovedRecords {
         .toList();
   }
 
-  TextRules rules() {
-    return decision.rules();
-  }
-
-  TimeRange range() {
-    return decision.range();
-  }
-
-  /** The pages that may have such records. The index may lack the levels of earlier rules. */
+  /** The pages that may have such records. */
   Candidates candidates() {
-    return decision.expired().hasTraces() || rules() != TextRules.CURRENT
+    return decision.expired().hasTraces()
         ? Candidates.ALL
         : Candidates.anyOf(expired.stream().map(sample -> sample.query().candidates()).toList());
   }
@@ -59,12 +49,10 @@ public final class RemovedRecords {
   public RowSet in(RecordPage records, SearchBudget budget) {
     Rows page = new Rows(records, budget);
     RowSet rows = page.select(decision.expired(), expired);
-    decision.range().retain(rows, records.orderTimesByRules());
+    decision.range().retain(rows, records.orderTimes());
     if (!rows.isEmpty()) {
       rows.andNot(page.select(decision.kept(), kept));
-      if (rules().isExtended()) {
-        rows.andNot(rows.where(row -> page.isShownBy(decision.kept(), row)));
-      }
+      rows.andNot(rows.where(row -> page.isShownBy(decision.kept(), row)));
     }
     return rows;
   }

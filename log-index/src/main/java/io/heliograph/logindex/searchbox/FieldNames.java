@@ -4,7 +4,6 @@ import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
-import io.heliograph.storage.filter.TextRules;
 
 /** Resolves the name before a colon. */
 final class FieldNames {
@@ -14,13 +13,13 @@ final class FieldNames {
 
   private FieldNames() {}
 
-  static FieldFilters resolve(Expression.Name name, TextRules rules) {
+  static FieldFilters resolve(Expression.Name name) {
     Field field = name.isQuoted() ? Field.anyAttribute(name.text()) : field(name.text());
     return switch (field) {
       case Field.Attribute attribute -> new ValueFilters(attribute);
       case Field.Intrinsic(String intrinsic) ->
           switch (intrinsic) {
-            case RecordFields.BODY -> new WordFilters(field, rules);
+            case RecordFields.BODY -> new WordFilters(field);
             case RecordFields.SEVERITY -> SeverityFilters.SEVERITY;
             case RecordFields.TRACE_ID -> new IdFilters(field, TRACE_ID_BYTES);
             case RecordFields.SPAN_ID -> new IdFilters(field, SPAN_ID_BYTES);

@@ -4,7 +4,6 @@ import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
-import io.heliograph.storage.filter.TextRules;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,13 +28,12 @@ final class RegexFilters {
   }
 
   /** Matches if a string of the field contains the word. Each star matches letters and digits. */
-  static Filter word(Field field, String glob, TextRules rules, TextRange span)
-      throws SearchBoxException {
+  static Filter word(Field field, String glob, TextRange span) throws SearchBoxException {
     StringBuilder word = new StringBuilder();
     for (String piece : glob.split("(?<=\\*)|(?=\\*)")) {
-      word.append(piece.equals("*") ? "[" + WORD + "]*" : anySpelling(piece, rules));
+      word.append(piece.equals("*") ? "[" + WORD + "]*" : anySpelling(piece));
     }
-    return betweenSeparators(field, word.toString(), WORD, rules, span);
+    return betweenSeparators(field, word.toString(), WORD, span);
   }
 
   /** Matches two words with an equals sign or a colon between them. */
@@ -43,18 +41,12 @@ final class RegexFilters {
       throws SearchBoxException {
     String gap = "(?:\\W|" + COLOUR + ")*";
     return betweenSeparators(
-        field,
-        quote(key) + gap + "(?:[=:]|u003d|%3d)" + gap + quote(value),
-        "\\w",
-        TextRules.CURRENT,
-        span);
+        field, quote(key) + gap + "(?:[=:]|u003d|%3d)" + gap + quote(value), "\\w", span);
   }
 
   private static Filter betweenSeparators(
-      Field field, String pattern, String wordClass, TextRules rules, TextRange span)
-      throws SearchBoxException {
-    String escapes = rules == TextRules.V1 ? "" : "|" + Escapes.REGEX;
-    String before = "(?:(?s:.*)(?:[^" + wordClass + "]|" + COLOUR + escapes + "))?";
+      Field field, String pattern, String wordClass, TextRange span) throws SearchBoxException {
+    String before = "(?:(?s:.*)(?:[^" + wordClass + "]|" + COLOUR + "|" + Escapes.REGEX + "))?";
     return whole(field, before + "(?i:" + pattern + ")(?:[^" + wordClass + "](?s:.*))?", span);
   }
 
@@ -62,14 +54,13 @@ final class RegexFilters {
    * A regular expression sees the text as it was sent, with precomposed, combining or escaped
    * accents.
    */
-  private static String anySpelling(String text, TextRules rules) {
+  private static String anySpelling(String text) {
     List<String> spellings =
         Stream.of(
                 text,
                 Normalizer.normalize(text, Normalizer.Form.NFC),
                 Normalizer.normalize(text, Normalizer.Form.NFD))
-            .flatMap(
-                form -> Stream.of(quote(form), rules.isExtended() ? escaped(form) : quote(form)))
+            .flatMap(form -> Stream.of(quote(form), escaped(form)))
             .distinct()
             .toList();
     return spellings.size() == 1 ? spellings.getFirst() : "(?:" + String.join("|", spellings) + ")";

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +24,7 @@ public final class SearchBox {
    * @throws SearchBoxException if the query is invalid
    */
   public static Filter filter(String text) throws SearchBoxException {
-    return filter(text, TextRules.CURRENT);
-  }
-
-  /** The same, as a server with the given rules translates it. */
-  public static Filter filter(String text, TextRules rules) throws SearchBoxException {
-    return translate(parse(text), new RegexTotal(), rules);
+    return translate(parse(text), new RegexTotal());
   }
 
   /**
@@ -41,7 +35,7 @@ public final class SearchBox {
    * @throws SearchBoxException if the query is invalid
    */
   public static Filter filter(String text, Predicate<String> isKey) throws SearchBoxException {
-    return translate(parse(text, isKey), new RegexTotal(), TextRules.CURRENT);
+    return translate(parse(text, isKey), new RegexTotal());
   }
 
   /**
@@ -81,30 +75,30 @@ public final class SearchBox {
   }
 
   /** Translates an expression to a filter. */
-  private static Filter translate(Expression expression, RegexTotal regexes, TextRules rules)
+  private static Filter translate(Expression expression, RegexTotal regexes)
       throws SearchBoxException {
     return switch (expression) {
       case Expression.Everything ignored -> Filter.ALL;
       case Expression.AllOf(List<Expression> parts, TextRange ignored) ->
-          new Filter.And(all(parts, regexes, rules));
+          new Filter.And(all(parts, regexes));
       case Expression.AnyOf(List<Expression> parts, TextRange ignored) ->
-          new Filter.Or(all(parts, regexes, rules));
+          new Filter.Or(all(parts, regexes));
       case Expression.Negation(Expression part, TextRange ignored) ->
-          Filter.not(translate(part, regexes, rules));
+          Filter.not(translate(part, regexes));
       case Expression.Text(Criterion criterion, TextRange span) ->
-          regexes.counted(WordFilters.unnamed(criterion, rules), span);
+          regexes.counted(WordFilters.unnamed(criterion), span);
       case Expression.TextWithColon(Expression.Name name, Criterion criterion, TextRange span) ->
-          regexes.counted(WordFilters.unnamed(criterion, rules), span);
+          regexes.counted(WordFilters.unnamed(criterion), span);
       case Expression.Condition(Expression.Name name, Criterion criterion, TextRange span) ->
-          regexes.counted(FieldNames.resolve(name, rules).filter(criterion), span);
+          regexes.counted(FieldNames.resolve(name).filter(criterion), span);
     };
   }
 
-  private static List<Filter> all(List<Expression> parts, RegexTotal regexes, TextRules rules)
+  private static List<Filter> all(List<Expression> parts, RegexTotal regexes)
       throws SearchBoxException {
     List<Filter> filters = new ArrayList<>(parts.size());
     for (Expression part : parts) {
-      filters.add(translate(part, regexes, rules));
+      filters.add(translate(part, regexes));
     }
     return filters;
   }

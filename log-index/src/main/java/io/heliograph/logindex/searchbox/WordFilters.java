@@ -6,7 +6,6 @@ import io.heliograph.base.text.Escapes;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Tokenizer;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Filters that match the words of a field rather than its whole value. */
-record WordFilters(Field field, TextRules rules) implements FieldFilters {
+record WordFilters(Field field) implements FieldFilters {
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_]+");
   private static final Pattern NUMERIC_PAIR = Pattern.compile("([0-9]{1,6})=([0-9]{1,6})");
@@ -26,14 +25,14 @@ record WordFilters(Field field, TextRules rules) implements FieldFilters {
    * The filter for text without a field name. Words also match the record's exception. A regular
    * expression matches only the body, so that it can select the records of a log pattern.
    */
-  static Filter unnamed(Criterion criterion, TextRules rules) throws SearchBoxException {
-    Filter ofBody = new WordFilters(LogFields.BODY, rules).filter(criterion);
+  static Filter unnamed(Criterion criterion) throws SearchBoxException {
+    Filter ofBody = new WordFilters(LogFields.BODY).filter(criterion);
     if (criterion instanceof Criterion.Regex || criterion instanceof Criterion.Present) {
       return ofBody;
     }
     List<Filter> alternatives = new ArrayList<>(List.of(ofBody));
     for (Field ofException : LogFields.EXCEPTION) {
-      alternatives.add(new WordFilters(ofException, rules).filter(criterion));
+      alternatives.add(new WordFilters(ofException).filter(criterion));
     }
     return new Filter.Or(alternatives);
   }
@@ -61,9 +60,6 @@ record WordFilters(Field field, TextRules rules) implements FieldFilters {
   }
 
   private Filter text(String text, TextRange span) throws SearchBoxException {
-    if (rules == TextRules.V1) {
-      return words(text);
-    }
     Matcher pair = NUMERIC_PAIR.matcher(text);
     if (pair.matches()) {
       // As a phrase, the FIX field 54=1 would also match a value and the next tag: 34=54|1=DESK.
@@ -119,7 +115,7 @@ record WordFilters(Field field, TextRules rules) implements FieldFilters {
     if (star == glob.length() - 1) {
       return prefix(glob.substring(0, star), span);
     }
-    Filter word = RegexFilters.word(field, glob, rules, span);
+    Filter word = RegexFilters.word(field, glob, span);
     String start = glob.substring(0, star);
     return WORD.matcher(start).matches()
         ? Filter.and(new Filter.WordPrefix(field, start), word)

@@ -14,8 +14,8 @@ import java.util.List;
 public final class SubstringTerms {
 
   /**
-   * Marks a page that has these terms; older pages are candidates for every substring. It is a
-   * range because a hash collision could make a term appear in an older page.
+   * Marks a page that has these terms; any other is a candidate for every substring. It is a range
+   * because a hash collision could make a term appear in such a page.
    */
   public static final PageRange INDEXED = new PageRange("substrings", 1, 1);
 
@@ -32,9 +32,7 @@ public final class SubstringTerms {
   public static Candidates withEscapesOf(String substring) {
     return hasEscape(substring)
         ? Candidates.anyOf(
-            List.of(
-                new Candidates.Term(GramKind.WORD.field(), HAS_ESCAPE),
-                ErrorWords.UNEXTENDED_PAGES))
+            List.of(new Candidates.Term(GramKind.WORD.field(), HAS_ESCAPE), ErrorWords.STALE_PAGES))
         : Candidates.ALL;
   }
 

@@ -170,8 +170,8 @@ final class PatternDeletionTest {
             "<*>=FIX.<*>|<*>=D|<*>=ACME|",
             "{\"note\":\"Pulled image\"}");
 
-    assertThat(PatternDeletion.olderOwners(older, "8=FIX.4.4|35=D|55=<*>|")).containsExactly(1);
-    assertThat(PatternDeletion.olderOwners(older, "Pulled image")).containsExactly(2);
-    assertThat(PatternDeletion.olderOwners(older, "<*>")).isEmpty();
+    assertThat(PatternDeletion.wordOwners(older, "8=FIX.4.4|35=D|55=<*>|")).containsExactly(1);
+    assertThat(PatternDeletion.wordOwners(older, "Pulled image")).containsExactly(2);
+    assertThat(PatternDeletion.wordOwners(older, "<*>")).isEmpty();
   }
 }

@@ -7,7 +7,6 @@ import io.heliograph.logindex.search.RecordDeletion;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.search.TimeRange;
@@ -31,8 +30,9 @@ final class DeletedLevelsTest {
   void deletionByLevel_ignoresTheStoredLevel(
       String query, String body, long original, long restored, int deleted)
       throws SearchBoxException {
-    for (TextRules rules : List.of(TextRules.V3, TextRules.V4)) {
-      RecordDeletion deletion = RecordDeletion.of(SearchBox.filter(query), TimeRange.ALL, rules);
+    for (boolean includesEscaped : List.of(true, false)) {
+      RecordDeletion deletion =
+          RecordDeletion.of(SearchBox.filter(query), TimeRange.ALL, includesEscaped);
 
       assertThat(deleted(deletion, body, original)).as("original").isEqualTo(deleted);
       assertThat(deleted(deletion, body, restored)).as("replay").isEqualTo(deleted);

@@ -10,7 +10,6 @@ import io.heliograph.profilestore.page.SampleFields;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.SharedPageFilter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
@@ -56,7 +55,7 @@ public record ProfileScan(
   }
 
   public Result run(ProfileStore store, TenantScope scope, SearchBudget budget) {
-    SharedPageFilter compiled = SharedPageFilter.compile(filter, TextRules.CURRENT);
+    SharedPageFilter compiled = SharedPageFilter.compile(filter);
     // The store does not get the filter. A profile without a match still shows that its time is
     // covered.
     var scanned =

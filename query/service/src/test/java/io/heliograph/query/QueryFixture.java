@@ -111,12 +111,6 @@ public class QueryFixture implements AutoCloseable {
   private final Server port;
   private final Queue<IngestFrame> deletions = new ConcurrentLinkedQueue<>();
 
-  /** Throws to reject a deletion of log records, as during a rolling upgrade. */
-  volatile Runnable logFilterCheck = () -> {};
-
-  /** Whether a server of release 6fe9f85 runs in this shard. */
-  volatile boolean hasReplicaOfRelease;
-
   private long frames;
   private long changes;
 
@@ -274,15 +268,7 @@ public class QueryFixture implements AutoCloseable {
         new QueryService.Stores(shards, documents),
         server.view(
             this::change,
-            new AppliedDeletions(
-                traces,
-                logs,
-                metrics,
-                profiles,
-                deletions,
-                clock::unixNanos,
-                _ -> logFilterCheck.run(),
-                () -> hasReplicaOfRelease)),
+            new AppliedDeletions(traces, logs, metrics, profiles, deletions, clock::unixNanos)),
         setup.features().apply(shards),
         this::queryNanos);
   }

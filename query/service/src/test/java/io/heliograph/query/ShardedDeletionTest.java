@@ -3,7 +3,6 @@ package io.heliograph.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.grpc.Status;
 import io.heliograph.api.v1.AdminServiceGrpc;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
 import io.heliograph.api.v1.Comparison;
@@ -134,56 +133,12 @@ class ShardedDeletionTest {
   }
 
   @Test
-  void frontServerThatKnowsAnOlderServer_rejectsBeforeAnyShardDeletes() {
-    send();
-    shards.front().logFilterCheck = ShardedDeletionTest::rejectForUpgrade;
-    assertThatThrownBy(() -> deleteRecords(OF_ORDERS))
-        .hasMessageContaining("FAILED_PRECONDITION: upgrade b");
-
-    shards.front().logFilterCheck = () -> {};
-    assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
-  }
-
-  @Test
-  void shardWithAnOlderReplica_rejectsBeforeAnyShardDeletes() {
-    send();
-    shards.replica(1, 0).logFilterCheck = ShardedDeletionTest::rejectForUpgrade;
-
-    assertThatThrownBy(() -> deleteRecords(OF_ORDERS)).hasMessageContaining("upgrade b");
-
-    shards.replica(1, 0).logFilterCheck = () -> {};
-    assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
-  }
-
-  @Test
-  void shardOfAnOlderRelease_preventsOnlyDeletionsByText() {
-    send();
-    shards.stop(1);
-    shards.startWithout(1, "logs.check-deletion");
-    var byLevel = DeleteLogRecordsRequest.newBuilder().setQuery("level:unspecified").build();
-
-    assertThatThrownBy(() -> Ticks.until(admin.deleteLogRecords(byLevel), shards::tick))
-        .hasMessageContaining("upgrade the servers of all shards");
-    assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
-  }
-
-  @Test
-  void shardWithAReplicaOfTheRelease_sparesWrittenTraceIds_andWarns() {
+  void deletionByTrace_findsTheIdsInLines() {
     String id = "4bf92f3577b34da6a3ce929d0e0e4736";
     sendRecords("trace_id=" + id, "trace_id=" + id);
-    shards.replica(1, 0).hasReplicaOfRelease = true;
 
-    PreviewDeletionResponse preview = preview(ofRecords("trace:" + id));
-    DeleteLogRecordsResponse during = delete("trace:" + id, false);
-    shards.replica(1, 0).hasReplicaOfRelease = false;
-    DeleteLogRecordsResponse after = delete("trace:" + id, false);
-
-    assertThat(preview.getDeleted().getCount()).isOne();
-    assertThat(preview.getWarningsList()).anyMatch(text -> text.contains("after the upgrade"));
-    assertThat(during.getDeletedCount()).isOne();
-    assertThat(during.getWarningsList()).anyMatch(text -> text.contains("after the upgrade"));
-    assertThat(after.getDeletedCount()).isOne();
-    assertThat(after.getWarningsList()).noneMatch(text -> text.contains("after the upgrade"));
+    assertThat(preview(ofRecords("trace:" + id)).getDeleted().getCount()).isEqualTo(2);
+    assertThat(delete("trace:" + id, false).getDeletedCount()).isEqualTo(2);
   }
 
   private PreviewDeletionResponse preview(PreviewDeletionRequest.Builder request) {
@@ -288,24 +243,6 @@ class ShardedDeletionTest {
     assertThat(preview.getDeleted().getCount()).isEqualTo(1);
     assertThat(preview.getComplete()).isFalse();
     assertThat(preview.getWarningsList()).singleElement().asString().contains("shard 1");
-  }
-
-  @Test
-  void shardOfTheLastRelease_neitherPreviewsNorDeletesAsWritten() {
-    sendRecords("smith", "CORP\\tsmith");
-    shards.stop(1);
-    shards.startWithout(
-        1, "logs.check-deletion-rules", "logs.delete-by-rules", "logs.preview-deletion");
-
-    assertThatThrownBy(() -> preview(ofRecords("smith"))).hasMessageContaining("upgrade");
-    assertThatThrownBy(() -> delete("smith", false)).hasMessageContaining("upgrade");
-    assertThat(preview(ofRecords("/smith/")).getComplete()).isFalse();
-    assertThat(preview(ofRecords("/smith/")).getWarnings(0)).contains("shard 1", "upgrade");
-    assertThat(delete("smith", true).getDeletedCount()).isEqualTo(2);
-  }
-
-  private static void rejectForUpgrade() {
-    throw Status.FAILED_PRECONDITION.withDescription("upgrade b").asRuntimeException();
   }
 
   @Test

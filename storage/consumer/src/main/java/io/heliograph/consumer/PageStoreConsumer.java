@@ -26,8 +26,6 @@ import io.heliograph.storage.engine.lane.LaneFailedException;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.StripeRows;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
@@ -94,7 +92,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
      *
      * @throws IllegalArgumentException if the filter is malformed
      */
-    PageEdit deletion(Filter filter, TimeRange range, TextRules rules);
+    PageEdit deletion(RowDeletion deletion);
 
     /** Called on each tick, for flushing pages by time. */
     default void tick(PageStore<R> store) {}
@@ -131,15 +129,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     this.store = store;
     this.intake = intake;
     this.logState = logState;
-    this.deletions =
-        new AppliedRowDeletions(
-            store,
-            logState,
-            rows ->
-                intake.deletion(
-                    rows.filter(),
-                    new TimeRange(rows.startUnixNanos(), rows.endUnixNanos()),
-                    rows.rules()));
+    this.deletions = new AppliedRowDeletions(store, logState, intake::deletion);
     deletions.resume();
     logState.reportGapsWithin(store.retention());
     this.nanoTime = nanoTime;

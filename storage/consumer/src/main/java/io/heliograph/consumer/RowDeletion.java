@@ -9,8 +9,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.FilterCodec;
-import io.heliograph.storage.filter.TextRules;
-import java.util.List;
+import io.heliograph.storage.search.TimeRange;
 
 /**
  * The payload of a {@link FrameKind#DELETION} frame: which rows of the frame's tenant to delete.
@@ -20,28 +19,45 @@ import java.util.List;
  * @param filter selects the rows or series
  * @param startUnixNanos start of the time range, inclusive
  * @param endUnixNanos end of the time range, exclusive; {@link Long#MAX_VALUE} for no end
- * @param rules follows from the frame's version, and is not in the payload
+ * @param formatVersion that of the frame. It selects the rules by which the filter reads log
+ *     records
  */
 public record RowDeletion(
-    Signal signal, Filter filter, long startUnixNanos, long endUnixNanos, TextRules rules) {
+    Signal signal, Filter filter, long startUnixNanos, long endUnixNanos, int formatVersion) {
 
-  /**
-   * The format version of the selection: 8 bytes for each time, then the filter. The other versions
-   * have the same layout, and differ only in their {@link TextRules}.
-   */
-  public static final int FORMAT = 2;
+  /** The format version of the selection: 8 bytes for each time, then the filter. */
+  public static final int FORMAT = 6;
 
-  /** The rules of each version, starting at 1. */
-  private static final List<TextRules> RULES = List.of(TextRules.values());
+  /** The same, for a deletion that finds words only as written. */
+  private static final int AS_WRITTEN = 7;
 
-  /** A deletion for a frame of version {@link #FORMAT}. */
+  /** A deletion of the rows that a search finds. */
   public RowDeletion(Signal signal, Filter filter, long startUnixNanos, long endUnixNanos) {
-    this(signal, filter, startUnixNanos, endUnixNanos, TextRules.V2);
+    this(signal, filter, startUnixNanos, endUnixNanos, FORMAT);
   }
 
-  /** The frame's format version. */
-  public int formatVersion() {
-    return RULES.indexOf(rules) + 1;
+  /** A deletion of log records; see {@link io.heliograph.storage.filter.WordMatcher}. */
+  public static RowDeletion ofLogs(Filter filter, TimeRange range, boolean includesEscaped) {
+    return new RowDeletion(
+        Signal.LOGS,
+        filter,
+        range.startUnixNanos(),
+        range.endUnixNanos(),
+        includesEscaped ? FORMAT : AS_WRITTEN);
+  }
+
+  public TimeRange range() {
+    return new TimeRange(startUnixNanos, endUnixNanos);
+  }
+
+  /** Whether the filter also finds the words after escapes. */
+  public boolean includesEscaped() {
+    return formatVersion != AS_WRITTEN;
+  }
+
+  /** Whether this program writes such frames. The upgrade module reads log records for others. */
+  public boolean isCurrent() {
+    return formatVersion == FORMAT || formatVersion == AS_WRITTEN;
   }
 
   /** The frame's payload. */
@@ -64,11 +80,10 @@ public record RowDeletion(
     long start = in.u64();
     long end = in.u64();
     int version = frame.formatVersion();
-    if (version < 1 || version > RULES.size()) {
+    if (version < 1 || version > AS_WRITTEN) {
       throw new CorruptBytesException(
-          "unknown deletion version: " + version + " (expected: 1 to " + RULES.size() + ")");
+          "unknown deletion version: " + version + " (expected: 1 to " + AS_WRITTEN + ")");
     }
-    TextRules rules = RULES.get(version - 1);
-    return new RowDeletion(payload.signal(), FilterCodec.decode(in), start, end, rules);
+    return new RowDeletion(payload.signal(), FilterCodec.decode(in), start, end, version);
   }
 }

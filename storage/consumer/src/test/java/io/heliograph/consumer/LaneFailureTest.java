@@ -19,12 +19,9 @@ import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.StripeRows;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.remote.RemoteObjects;
-import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.LiveSource;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -155,7 +152,7 @@ class LaneFailureTest {
     }
 
     @Override
-    public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
+    public PageEdit deletion(RowDeletion deletion) {
       throw new IllegalArgumentException("deletion (expected: none)");
     }
   }

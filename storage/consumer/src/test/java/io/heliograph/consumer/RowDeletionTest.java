@@ -12,12 +12,12 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
+import io.heliograph.storage.search.TimeRange;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RowDeletionTest {
 
@@ -42,17 +42,24 @@ class RowDeletionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, V1", "2, V2", "3, V3", "4, V4", "5, V5", "6, V6", "7, V7"})
-  void version_selectsTheRules_alsoOfADeletionThatResumesAfterACrash(int version, TextRules rules) {
-    RowDeletion deletion = new RowDeletion(Signal.LOGS, Filter.ALL, 3, 4, rules);
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+  void version_isKept_byADeletionThatResumesAfterACrash(int version) {
+    RowDeletion deletion = new RowDeletion(Signal.LOGS, Filter.ALL, 3, 4, version);
     ByteOutput checkpoint = new ByteOutput(64);
     PendingDeletion.of(frame(version, deletion.toPayload()), new LogPosition(0, 7))
         .encode(checkpoint);
     byte[] bytes = checkpoint.toByteArray();
 
-    assertThat(deletion.formatVersion()).isEqualTo(version);
     assertThat(PendingDeletion.decode(new ByteInput(bytes, 0, bytes.length)).rows())
         .isEqualTo(deletion);
+  }
+
+  @Test
+  void version_saysWhetherWordsAfterEscapesCount() {
+    assertThat(RowDeletion.ofLogs(Filter.ALL, TimeRange.ALL, true).formatVersion()).isEqualTo(6);
+    assertThat(RowDeletion.ofLogs(Filter.ALL, TimeRange.ALL, false).formatVersion()).isEqualTo(7);
+    assertThat(RowDeletion.of(frame(6, DELETION.toPayload())).includesEscaped()).isTrue();
+    assertThat(RowDeletion.of(frame(7, DELETION.toPayload())).includesEscaped()).isFalse();
   }
 
   @Test

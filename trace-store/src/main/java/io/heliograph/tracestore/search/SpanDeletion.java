@@ -33,7 +33,7 @@ public final class SpanDeletion implements PageEdit {
   public SpanDeletion(Filter filter, TimeRange range) {
     this.bound = SpanFilter.bind(filter);
     this.candidates = CandidateDerivation.derive(bound, SpanFields.INSTANCE);
-    this.filter = PageFilter.compile(bound, rules());
+    this.filter = PageFilter.compile(bound);
     this.range = range;
   }
 

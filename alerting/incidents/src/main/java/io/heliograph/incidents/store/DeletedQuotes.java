@@ -18,6 +18,7 @@ import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.logindex.search.RecordDeletion;
 import io.heliograph.query.admin.TextCopy;
 import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.rollup.SliceDeletion;
@@ -175,7 +176,7 @@ public final class DeletedQuotes implements DocumentFilter {
 
   public DeletedQuotes(RowDeletion deletion) {
     this.deletion = deletion;
-    this.filter = new EntryFilter(deletion.filter(), deletion.rules());
+    this.filter = new EntryFilter(deletion.filter(), RecordDeletion.words(deletion));
     this.listed = TextCopy.quotesIn(deletion.filter());
   }
 

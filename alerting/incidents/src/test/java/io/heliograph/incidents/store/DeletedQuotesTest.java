@@ -140,15 +140,13 @@ class DeletedQuotesTest {
   }
 
   @Test
-  void releasedFrame_keepsAWordAfterAnEscape() throws InterruptedException {
+  void deletionWithEscaped_masksAWordAfterAnEscape() throws InterruptedException {
     Incident.Builder incident = detected();
     incident.getFindingsBuilder(0).setSubject("failed\\nTimeout");
     write(incident);
 
-    delete(Signal.LOGS, new Filter.Word(BODY, "timeout"), 1);
-    assertThat(read()).isEqualTo(incident.build());
-
     delete(Signal.LOGS, new Filter.Word(BODY, "timeout"));
+
     assertThat(read().getFindings(0).getSubject()).isEqualTo("(deleted)");
   }
 
@@ -158,11 +156,11 @@ class DeletedQuotesTest {
     incident.getFindingsBuilder(0).setSubject("login of CORP\\tsmithson failed");
     write(incident);
 
-    delete(Signal.LOGS, SearchBox.filter("smithson"), 4);
-    delete(Signal.LOGS, SearchBox.filter("corp -smithson"), 4);
+    delete(Signal.LOGS, SearchBox.filter("smithson"), 7);
+    delete(Signal.LOGS, SearchBox.filter("corp -smithson"), 7);
     assertThat(read()).isEqualTo(incident.build());
 
-    delete(Signal.LOGS, SearchBox.filter("tsmithson"), 4);
+    delete(Signal.LOGS, SearchBox.filter("tsmithson"), 7);
     assertThat(read().getFindings(0).getSubject()).isEqualTo("(deleted)");
   }
 

@@ -55,7 +55,7 @@ final class Correlation {
   /** Records read, and sent, at a time. */
   private static final int LOGS_PER_MESSAGE = 500;
 
-  /** Released pages are scanned from this long before a trace's first span to after its last. */
+  /** Stale pages are scanned from this long before a trace's first span to after its last. */
   private static final long SCAN_MARGIN_NANOS = 1_000_000_000L;
 
   /** The scan covers only the beginning of a longer trace. */
@@ -125,7 +125,7 @@ final class Correlation {
           .value()
           .filter(first -> withoutGaps(first.statistics().warnings()).isEmpty())
           .isPresent()) {
-        logsOfReleases(lookup, parts);
+        logsOfStalePages(lookup, parts);
       }
       exemplars.value().ifPresent(found -> exemplars(found, parts));
       if (extent.isUnknown() && parts.statistics(call.budget()).getComplete()) {
@@ -182,17 +182,17 @@ final class Correlation {
   }
 
   /**
-   * Release 6fe9f85 and earlier ones indexed an attribute only by its key and whole value, so the
-   * lookup misses a record with {@code traceparent: 00-T-S-01} in their pages. The spans give the
-   * trace's time, which makes a scan of those pages affordable.
+   * A stale page may have an attribute's terms only for its key and whole value, so the lookup
+   * misses a record with {@code traceparent: 00-T-S-01} there. The spans give the trace's time,
+   * which makes a scan of those pages affordable.
    */
-  private void logsOfReleases(LogSearch lookup, ParallelParts parts) {
+  private void logsOfStalePages(LogSearch lookup, ParallelParts parts) {
     TimeRange window = extent.window(SCAN_MARGIN_NANOS);
     long start = window.getStartUnixNano();
     long length = Math.min(window.getEndUnixNano() - start, SCAN_NANOS_MAX);
     if (length > 0) {
       LogSearch scan =
-          lookup.inReleasedPages(new io.heliograph.storage.search.TimeRange(start, start + length));
+          lookup.inStalePages(new io.heliograph.storage.search.TimeRange(start, start + length));
       begin(scan, parts).value().ifPresent(first -> logs(scan, first, parts));
     }
   }

@@ -3,21 +3,20 @@ package io.heliograph.query.admin;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.TextCopy.Place;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
+import io.heliograph.storage.filter.WordMatcher;
 import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.rollup.SummaryEntry;
@@ -59,7 +58,7 @@ final class CopyDeletions {
 
   private static final int COPY_OVERHEAD_LENGTH = 32;
 
-  record Request(ChangedStore signal, RecordSelection items, List<TextCopy> copies) {}
+  record Request(Signal signal, RecordSelection items, List<TextCopy> copies) {}
 
   /**
    * @param named the error patterns that the filter names. They are erased in any case, because
@@ -98,12 +97,12 @@ final class CopyDeletions {
     return List.of(ofDeleted, ofRemaining);
   }
 
-  DeletedSeries delete(String tenant, ChangedStore signal, ItemSelection items) {
-    return delete(tenant, signal, new RecordSelection(items.filter(), items.range(), TextRules.V2));
+  DeletedSeries delete(String tenant, Signal signal, ItemSelection items) {
+    return delete(tenant, signal, new RecordSelection(items.filter(), items.range()));
   }
 
   /** Continues if the client disconnects. The result warns if copies may remain. */
-  DeletedSeries delete(String tenant, ChangedStore signal, RecordSelection items) {
+  DeletedSeries delete(String tenant, Signal signal, RecordSelection items) {
     shards.requireReady();
     List<TextCopy> quotes = rows.quotes(tenant, signal).stream().map(TextCopy::quote).toList();
     Set<TextCopy> erased = new LinkedHashSet<>();
@@ -130,14 +129,24 @@ final class CopyDeletions {
         .reduce(new DeletedSeries(0, List.copyOf(warnings)), DeletedSeries::plus);
   }
 
+  /** Erases only the error patterns that the filter names, and only on this shard. */
+  DeletedSeries deleteNamed(LocalShard shard, Call call, RecordSelection records)
+      throws InterruptedException {
+    Found found = ofDeleted(shard, call, new Request(Signal.LOGS, records, List.of()));
+    DeletedSeries deleted = new DeletedSeries(0, found.warnings);
+    for (List<TextCopy> batch : batches(found.named)) {
+      deleted =
+          deleted.plus(
+              PendingDeletion.await(
+                  rows.dataPoints(call.tenant(), TextCopy.filter(batch), TimeRange.ALL),
+                  () -> false));
+    }
+    return deleted;
+  }
+
   private List<Found> call(String tenant, ShardCall<Request, Found> method, Request request) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
-      return shards
-          .allIfKnown(new Call(TenantScope.all(tenant), budget), method, request)
-          .map(Partials::values)
-          .orElse(
-              List.of(
-                  new Found(List.of(), List.of(), List.of(remains("older servers are running")))));
+      return shards.all(new Call(TenantScope.all(tenant), budget), method, request).values();
     }
   }
 
@@ -162,7 +171,7 @@ final class CopyDeletions {
 
   private Found ofDeleted(LocalShard shard, Call call, Request request)
       throws InterruptedException {
-    RecordSelection items = request.items.forReplicas(rows);
+    RecordSelection items = request.items;
     List<Warning> reasons = new ArrayList<>(derived.awaitStores());
     Set<TextCopy> copies = new HashSet<>(request.copies);
     try (SearchBudget budget = unlimited(() -> false)) {
@@ -179,9 +188,7 @@ final class CopyDeletions {
         reasons.addAll(matcher.isDone() ? List.of() : missed);
       }
     }
-    EntryFilter filter =
-        new EntryFilter(
-            items.filter(), request.signal == ChangedStore.LOGS ? items.rules() : TextRules.V2);
+    EntryFilter filter = new EntryFilter(items.filter(), WordMatcher.of(items.includesEscaped()));
     return new Found(
         List.copyOf(matcher.matched()),
         copies.stream().filter(copy -> names(filter, copy)).toList(),
@@ -207,22 +214,23 @@ final class CopyDeletions {
   }
 
   private Found ofRemaining(LocalShard shard, Call call, Request request) {
-    RecordSelection deleted = request.items.forReplicas(rows);
+    RecordSelection deleted = request.items;
     TimeRange range = deleted.range();
     TextMatcher matcher = new TextMatcher(request.copies);
     Budgets limited = budgets.limitedTo(REMAINING_SEARCH_TIME);
     try (SearchBudget budget = limited.begin(matcher::isDone)) {
       ItemTexts texts = new ItemTexts(shard, call.tenant(), budget, matcher::accept);
       Stream.of(
-              new RecordSelection(new Filter.Not(deleted.filter()), range, deleted.rules()),
+              new RecordSelection(
+                  new Filter.Not(deleted.filter()), range, deleted.includesEscaped()),
               all(new TimeRange(range.endUnixNanos(), Long.MAX_VALUE)),
               all(new TimeRange(TimeRange.ALL.startUnixNanos(), range.startUnixNanos())))
           .filter(items -> items.range().startUnixNanos() < items.range().endUnixNanos())
           .forEach(items -> read(texts, request.signal, items));
       // Spans and log records share their messages and names.
       switch (request.signal) {
-        case TRACES -> read(texts, ChangedStore.LOGS, all(TimeRange.ALL));
-        case LOGS -> read(texts, ChangedStore.TRACES, all(TimeRange.ALL));
+        case TRACES -> read(texts, Signal.LOGS, all(TimeRange.ALL));
+        case LOGS -> read(texts, Signal.TRACES, all(TimeRange.ALL));
         case METRICS, PROFILES -> {}
       }
     }
@@ -230,11 +238,11 @@ final class CopyDeletions {
   }
 
   private static RecordSelection all(TimeRange range) {
-    return new RecordSelection(Filter.ALL, range, TextRules.V2);
+    return new RecordSelection(Filter.ALL, range);
   }
 
   /** Unreadable data must not keep the items themselves from being deleted. */
-  private static List<Warning> read(ItemTexts texts, ChangedStore signal, RecordSelection items) {
+  private static List<Warning> read(ItemTexts texts, Signal signal, RecordSelection items) {
     try {
       return texts.read(signal, items);
     } catch (StorageException | SearchBudgetExceededException e) {

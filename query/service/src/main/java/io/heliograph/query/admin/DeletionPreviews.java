@@ -31,13 +31,12 @@ import java.util.function.Supplier;
 
 /**
  * Counts what a deletion would remove on all shards. Rows are selected by the edit that would
- * delete them. Shards have separate methods for this, so an older one fails instead of deleting.
- * Thread-safe.
+ * delete them. Thread-safe.
  */
 final class DeletionPreviews {
 
   final ShardCall<RecordSelection, PreviewDeletionResponse> records =
-      method("logs.preview-deletion", RecordSelection.class, this::recordsOfReplicas);
+      method("logs.preview-deletion", RecordSelection.class, DeletionPreviews::recordsIn);
   final ShardCall<ItemSelection, PreviewDeletionResponse> spans =
       method("traces.preview-deletion", ItemSelection.class, DeletionPreviews::spansIn);
   final ShardCall<ItemSelection, PreviewDeletionResponse> points =
@@ -47,10 +46,8 @@ final class DeletionPreviews {
 
   private final Shards shards;
   private final DerivedSeries derived;
-  private final RowDeletions rows;
 
-  DeletionPreviews(Shards shards, DerivedSeries derived, RowDeletions rows) {
-    this.rows = rows;
+  DeletionPreviews(Shards shards, DerivedSeries derived) {
     this.shards = shards;
     this.derived = derived;
   }
@@ -89,14 +86,6 @@ final class DeletionPreviews {
         .build();
   }
 
-  private PreviewDeletionResponse recordsOfReplicas(
-      LocalShard shard, Call call, RecordSelection requested) {
-    RecordSelection selection = requested.forReplicas(rows);
-    return recordsIn(shard, call, selection).toBuilder()
-        .addAllWarnings(selection.upgradeWarnings())
-        .build();
-  }
-
   /** One scan finds both kinds of records, because those with both readings include the others. */
   static PreviewDeletionResponse recordsIn(LocalShard shard, Call call, RecordSelection selection) {
     MatchedItems deleted = new MatchedItems();
@@ -106,9 +95,9 @@ final class DeletionPreviews {
         (columns, rows) -> {
           RecordPage page = new RecordPage(columns);
           RowSet own =
-              selection.sparesEscaped()
-                  ? selection.edit().deleted(columns, call.budget())
-                  : rows.copy();
+              selection.includesEscaped()
+                  ? rows.copy()
+                  : selection.edit().deleted(columns, call.budget());
           rows.andNot(own);
           deleted.add(own, page.orderTimes(), DeletionExamples.of(page));
           escaped.add(rows, page.orderTimes(), DeletionExamples.of(page));

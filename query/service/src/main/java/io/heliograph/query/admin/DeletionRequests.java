@@ -9,9 +9,9 @@ import io.heliograph.api.v1.DeleteSpansResponse;
 import io.heliograph.api.v1.PreviewDeletionRequest;
 import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.metricstore.write.DeletedSeries;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
@@ -49,13 +49,14 @@ public final class DeletionRequests {
     this.records = new RecordDeletions(shards, logs, copies, rows, budgets);
     this.spans = new SpanDeletions(shards, derived, copies, rows, budgets);
     this.profiles = new ProfileDeletions(shards, copies, rows, budgets);
-    this.previews = new DeletionPreviews(shards, derived, rows);
+    this.previews = new DeletionPreviews(shards, derived);
   }
 
   Iterable<ShardMethod> shardMethods() {
     return Iterables.concat(
         records.shardMethods(),
         copies.shardMethods(),
+        new PreviousRecordDeletions(records, copies, previews).shardMethods(),
         List.of(spans.delete, points.delete, profiles.delete, derived.exclusiveLabels),
         List.of(previews.records, previews.spans, previews.points, previews.profiles));
   }
@@ -74,7 +75,7 @@ public final class DeletionRequests {
   DeletedSeries dataPoints(
       String tenant, DeleteDataPointsRequest request, ResponseStream<?> responses) {
     ItemSelection selected = selection(request);
-    List<String> warnings = copies.delete(tenant, ChangedStore.METRICS, selected).unread();
+    List<String> warnings = copies.delete(tenant, Signal.METRICS, selected).unread();
     return points
         .delete(tenant, selected.filter(), selected.range(), responses::isCancelled)
         .plus(new DeletedSeries(0, warnings));
@@ -91,11 +92,8 @@ public final class DeletionRequests {
     Call call =
         new Call(TenantScope.all(narrowed.tenant()), narrowed.budget(), false, narrowed.shards());
     return switch (request.getDeletionCase()) {
-      case LOG_RECORDS -> {
-        RecordSelection selected = records.selection(call, request.getLogRecords());
-        records.checkShards(call, selected);
-        yield previews.run(call, previews.records, selected);
-      }
+      case LOG_RECORDS ->
+          previews.run(call, previews.records, records.selection(call, request.getLogRecords()));
       case SPANS -> previews.run(call, previews.spans, selection(request.getSpans()));
       case DATA_POINTS -> previews.run(call, previews.points, selection(request.getDataPoints()));
       case PROFILES -> previews.run(call, previews.profiles, selection(request.getProfiles()));

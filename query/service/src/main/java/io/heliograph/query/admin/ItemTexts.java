@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.base.profile.Sample;
 import io.heliograph.base.profile.Stack;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.profilestore.page.LoggedProfile;
 import io.heliograph.profilestore.page.ProfilePage;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.AttributeVisitor;
@@ -38,7 +38,7 @@ record ItemTexts(
     LocalShard shard, String tenant, SearchBudget budget, Consumer<List<String>> sink) {
 
   /** Reads the selected items, and returns the reasons why it may have missed some. */
-  List<Warning> read(ChangedStore signal, RecordSelection items) {
+  List<Warning> read(Signal signal, RecordSelection items) {
     return switch (signal) {
       case LOGS -> shard.logs().scanDeletion(tenant, items::edit, budget, this::readRecords);
       case TRACES ->

@@ -3,11 +3,11 @@ package io.heliograph.query.admin;
 import io.heliograph.base.location.Location;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.admin.TextCopy.Place;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
@@ -46,11 +46,7 @@ final class LabelCopies {
    * @param reasons receives the reasons why some may be missing
    */
   static Set<TextCopy> list(
-      LocalShard shard,
-      String tenant,
-      ChangedStore signal,
-      SearchBudget budget,
-      List<Warning> reasons) {
+      LocalShard shard, String tenant, Signal signal, SearchBudget budget, List<Warning> reasons) {
     Set<TextCopy> copies = new HashSet<>();
     List<String> labels =
         switch (signal) {
@@ -74,7 +70,7 @@ final class LabelCopies {
       reasons.addAll(
           scan(shard, tenant, filter, TimeRange.ALL, budget, it -> addMetric(copies, labels, it)));
     }
-    if (signal != ChangedStore.PROFILES) {
+    if (signal != Signal.PROFILES) {
       reasons.addAll(
           scan(shard, tenant, TextCopy.ALERTS, TimeRange.ALL, budget, it -> addAlert(copies, it)));
     }

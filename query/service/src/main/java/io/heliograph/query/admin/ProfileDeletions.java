@@ -2,7 +2,7 @@ package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.DeleteProfilesResponse;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.query.cache.ChangedStore;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
@@ -34,7 +34,7 @@ final class ProfileDeletions {
 
   DeleteProfilesResponse delete(
       String tenant, ItemSelection selected, BooleanSupplier isCancelled) {
-    List<String> ofCopies = copies.delete(tenant, ChangedStore.PROFILES, selected).unread();
+    List<String> ofCopies = copies.delete(tenant, Signal.PROFILES, selected).unread();
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       List<DeletedRows> all =
           shards.all(new Call(TenantScope.all(tenant), budget), delete, selected).values();

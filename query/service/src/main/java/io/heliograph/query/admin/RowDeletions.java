@@ -1,10 +1,9 @@
 package io.heliograph.query.admin;
 
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +29,10 @@ public interface RowDeletions {
    * Deletes the log records that match.
    *
    * @param range applies to the timestamp that records are sorted by
+   * @param includesEscaped whether the filter also finds the words after escapes
    */
   CompletableFuture<DeletedRows> logRecords(
-      String tenant, Filter filter, TimeRange range, TextRules rules);
+      String tenant, Filter filter, TimeRange range, boolean includesEscaped);
 
   /** Deletes the data points within a range of the series that match. */
   CompletableFuture<DeletedSeries> dataPoints(String tenant, Filter filter, TimeRange range);
@@ -44,22 +44,11 @@ public interface RowDeletions {
    */
   CompletableFuture<DeletedRows> profiles(String tenant, Filter filter, TimeRange range);
 
-  /**
-   * Throws a status if log records cannot be deleted by this filter now. Call it before deleting
-   * derived data.
-   */
-  default void checkLogFilter(Filter filter, TextRules rules) {}
-
   /** The texts in the tenant's documents that may have been copied from a signal. */
-  default Set<String> quotes(String tenant, ChangedStore signal) {
+  default Set<String> quotes(String tenant, Signal signal) {
     return Set.of();
   }
 
   /** Throws a status if a replica would not erase such quotes. */
   default void checkQuotes() {}
-
-  /** Whether all running servers of this shard have the {@linkplain TextRules#V5 extensions}. */
-  default boolean hasExtendedRules() {
-    return true;
-  }
 }

@@ -4,8 +4,8 @@ import io.grpc.Status;
 import io.heliograph.api.v1.DeleteSpansResponse;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
@@ -67,8 +67,7 @@ final class SpanDeletions {
       // Without the spans, a retry could not find the names that the search has not reached.
       throw Status.CANCELLED.asRuntimeException();
     }
-    DeletedSeries ofCopies =
-        copies.delete(tenant, ChangedStore.TRACES, new ItemSelection(filter, range));
+    DeletedSeries ofCopies = copies.delete(tenant, Signal.TRACES, new ItemSelection(filter, range));
     List<Deleted> deleted;
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       deleted =

@@ -14,10 +14,8 @@ import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.RowDeletions;
-import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -58,10 +56,8 @@ public final class LoggedChanges implements RowDeletions {
 
   @Override
   public CompletableFuture<DeletedRows> logRecords(
-      String tenant, Filter filter, TimeRange range, TextRules rules) {
-    RowDeletion deletion =
-        new RowDeletion(Signal.LOGS, filter, range.startUnixNanos(), range.endUnixNanos(), rules);
-    return delete(tenant, deletion, logRecords);
+      String tenant, Filter filter, TimeRange range, boolean includesEscaped) {
+    return delete(tenant, RowDeletion.ofLogs(filter, range, includesEscaped), logRecords);
   }
 
   @Override
@@ -76,8 +72,8 @@ public final class LoggedChanges implements RowDeletions {
   }
 
   @Override
-  public Set<String> quotes(String tenant, ChangedStore signal) {
-    return DeletedQuotes.list(documents, tenant, Signal.valueOf(signal.name()));
+  public Set<String> quotes(String tenant, Signal signal) {
+    return DeletedQuotes.list(documents, tenant, signal);
   }
 
   @Override

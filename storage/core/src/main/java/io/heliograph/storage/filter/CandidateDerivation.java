@@ -7,14 +7,11 @@ import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Derives the pages that can contain a match of a filter: a superset, in the worst case all pages.
@@ -24,8 +21,6 @@ import java.util.stream.Collectors;
  * without it.
  */
 public final class CandidateDerivation {
-
-  private static final Pattern NOT_ASCII_WORD = Pattern.compile("\\W+");
 
   private final IndexedFields fields;
   private final Tokenizer tokenizer = new Tokenizer();
@@ -41,7 +36,7 @@ public final class CandidateDerivation {
 
   private Candidates of(Filter filter) {
     return filter instanceof Filter.Leaf leaf
-        ? Candidates.anyOf(List.of(byTerms(leaf), fields.unindexed(leaf)))
+        ? Candidates.anyOf(List.of(byTerms(leaf), fields.stalePages(leaf)))
         : byTerms(filter);
   }
 
@@ -61,12 +56,9 @@ public final class CandidateDerivation {
                   .toList());
       case Filter.Exists exists -> exists(exists.field(), EnumSet.allOf(ValueType.class));
       case Filter.Regex regex -> regex(regex.field(), Regex.compileWithAnyDot(regex.pattern()));
-      case Filter.Word word ->
-          anyForm(word.field(), word.word(), words -> words(word.field(), words));
-      case Filter.Phrase phrase ->
-          anyForm(phrase.field(), phrase.text(), words -> words(phrase.field(), words));
-      case Filter.WordPrefix prefix ->
-          anyForm(prefix.field(), prefix.prefix(), words -> wordPrefix(prefix.field(), words));
+      case Filter.Word(Field field, String word) -> words(field, words(word));
+      case Filter.Phrase(Field field, String text) -> words(field, words(text));
+      case Filter.WordPrefix(Field field, String prefix) -> wordPrefix(field, words(prefix));
       case Filter.Substring(Field field, String text, boolean _) ->
           Candidates.allOf(List.of(wholeWords(field, text), fields.substring(field, text)));
     };
@@ -96,43 +88,8 @@ public final class CandidateDerivation {
     return words(field, WordsOfSubstring.of(Bytes.utf8(substring)));
   }
 
-  private Candidates anyForm(
-      Field field, String text, Function<List<Bytes>, Candidates> candidatesForWords) {
-    List<List<Bytes>> forms = tokenizer.indexedWords(Bytes.utf8(text));
-    List<Candidates> pages = new ArrayList<>(forms.stream().map(candidatesForWords).toList());
-    pages.add(olderPages(field, forms.getFirst()));
-    if (EscapedLetters.areReadFor(text)) {
-      pages.add(withUndecodedLetters(field, text));
-    }
-    return Candidates.anyOf(pages);
-  }
-
-  /**
-   * For {@code failed\nTimeout}, an older page has the term ntimeout, but not timeout. It can
-   * therefore be skipped only if it lacks a word even as a substring.
-   */
-  private Candidates olderPages(Field field, List<Bytes> words) {
-    String substrings = words.stream().map(Bytes::utf8).collect(Collectors.joining(" "));
-    return Candidates.allOf(
-        List.of(ErrorWords.OLDER_PAGES, text(field), fields.substring(field, substrings)));
-  }
-
-  /**
-   * A page without the words of escaped letters has only the ASCII parts: of Börse, B and rse. It
-   * also has the escapes as words.
-   */
-  private Candidates withUndecodedLetters(Field field, String text) {
-    String ascii =
-        NOT_ASCII_WORD.matcher(Normalizer.normalize(text, Normalizer.Form.NFC)).replaceAll(" ");
-    Candidates withEscape =
-        EscapedLetters.wordsOfOneEscape(text)
-            .map(spellings ->
-                Candidates.anyOf(
-                    spellings.stream().map(word -> words(field, List.of(word))).toList()))
-            .orElse(Candidates.ALL);
-    return Candidates.allOf(
-        List.of(
-            ErrorWords.UNEXTENDED_PAGES, text(field), fields.substring(field, ascii), withEscape));
+  private List<Bytes> words(String text) {
+    return tokenizer.words(Bytes.utf8(text));
   }
 
   private Candidates compare(Field field, Filter.Comparison comparison, Value value) {

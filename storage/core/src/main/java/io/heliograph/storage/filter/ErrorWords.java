@@ -11,8 +11,7 @@ import java.util.List;
 
 /**
  * Indexes the words of the fields that describe a row's error, such as an exception's type and
- * message. Pages from before this index existed lack the range {@link #INDEXED}, and are candidates
- * for every word. Immutable.
+ * message. A page without the range {@link #INDEXED} is a candidate for every word. Immutable.
  *
  * @param fields part of the store's on-disk format: a longer list needs a new range
  */
@@ -20,28 +19,25 @@ public record ErrorWords(List<Field> fields) {
 
   /**
    * Marks a page that has the terms. A term would not do as the mark: another term's hash could
-   * collide with it, and hide an older page's matches. The value is the version of all the page's
-   * word terms: 2 adds the words after escapes, and 3 those with escaped letters or in bytes.
+   * collide with it, and hide a page's matches. The value identifies the tokenization of all the
+   * page's terms. Raise it when a text gets other terms.
    */
   public static final PageRange INDEXED = new PageRange("error.words", 3, 3);
 
-  /** The pages whose terms lack the {@linkplain TextRules#V5 extensions}. */
-  public static final Candidates UNEXTENDED_PAGES = upToVersion(2);
-
-  /** The pages whose terms, in any field, lack the words after escapes. */
-  static final Candidates OLDER_PAGES = upToVersion(1);
+  /**
+   * The pages whose terms are from another tokenization, and so may lack a word of their text.
+   * Their index is not rebuilt, because that would download all evicted partitions.
+   */
+  public static final Candidates STALE_PAGES =
+      Candidates.anyOf(
+          List.of(
+              new Candidates.Range(INDEXED.name(), 0, INDEXED.min() - 1),
+              new Candidates.WithoutRange(INDEXED.name())));
 
   private static final String TERM_FIELD = "error";
 
   public ErrorWords {
     fields = List.copyOf(fields);
-  }
-
-  private static Candidates upToVersion(int version) {
-    return Candidates.anyOf(
-        List.of(
-            new Candidates.Range(INDEXED.name(), 1, version),
-            new Candidates.WithoutRange(INDEXED.name())));
   }
 
   /** Receives UTF-8 strings. The array is valid only during the call. */

@@ -4,11 +4,7 @@ import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.page.Bytes;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Decodes the characters beyond ASCII that a JSON encoder has written as Unicode escapes. Python's
@@ -22,10 +18,6 @@ final class EscapedLetters {
   private static final int LENGTH = 6;
   private static final int ASCII_END = 0x80;
   private static final int CODE_POINT_BYTES_MAX = 4;
-
-  /** Letters from Greek on, of one UTF-16 unit. Latin ones can decompose into ASCII. */
-  private static final Pattern TWO_LETTERS =
-      Pattern.compile("[\\p{L}&&[\\x{370}-\\x{1cff}\\x{2c00}-\\x{ffff}]]{2}");
 
   private EscapedLetters() {}
 
@@ -90,24 +82,6 @@ final class EscapedLetters {
       code = code << 4 | HexFormat.fromHexDigit(text[digit]);
     }
     return code;
-  }
-
-  /**
-   * Words of which the escaped form of a text has one before it is decoded. An escape that another
-   * follows is a word of its own, so ошибка has u043e or, with a capital, u041e. Empty if the text
-   * has no two such letters in a row.
-   */
-  static Optional<List<Bytes>> wordsOfOneEscape(String text) {
-    Matcher pair = TWO_LETTERS.matcher(text);
-    if (!pair.find()) {
-      return Optional.empty();
-    }
-    char letter = text.charAt(pair.start());
-    return Optional.of(
-        IntStream.of(letter, Character.toLowerCase(letter), Character.toUpperCase(letter))
-            .distinct()
-            .mapToObj(unit -> Bytes.utf8("u%04x".formatted(unit)))
-            .toList());
   }
 
   /** Whether a search for this text also reads escaped letters. Other searches do not need to. */

@@ -45,6 +45,16 @@ public sealed interface Filter {
         default -> Optional.empty();
       };
     }
+
+    /** The text whose words the field must contain; empty for any other kind of condition. */
+    default Optional<String> searchedWords() {
+      return switch (this) {
+        case Word word -> Optional.of(word.word());
+        case Phrase phrase -> Optional.of(phrase.text());
+        case WordPrefix prefix -> Optional.of(prefix.prefix());
+        default -> Optional.empty();
+      };
+    }
   }
 
   /** Every row. */
@@ -167,12 +177,17 @@ public sealed interface Filter {
 
   /** Visits the field of every leaf. */
   static void forEachField(Filter filter, Consumer<Field> visitor) {
+    forEachLeaf(filter, leaf -> visitor.accept(leaf.field()));
+  }
+
+  /** Visits every condition on a field. */
+  static void forEachLeaf(Filter filter, Consumer<Leaf> visitor) {
     switch (filter) {
       case All _, None _ -> {}
-      case And and -> and.parts().forEach(part -> forEachField(part, visitor));
-      case Or or -> or.parts().forEach(part -> forEachField(part, visitor));
-      case Not not -> forEachField(not.part(), visitor);
-      case Leaf leaf -> visitor.accept(leaf.field());
+      case And and -> and.parts().forEach(part -> forEachLeaf(part, visitor));
+      case Or or -> or.parts().forEach(part -> forEachLeaf(part, visitor));
+      case Not not -> forEachLeaf(not.part(), visitor);
+      case Leaf leaf -> visitor.accept(leaf);
     }
   }
 }

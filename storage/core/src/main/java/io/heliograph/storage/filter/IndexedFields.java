@@ -31,9 +31,14 @@ public interface IndexedFields {
     return Candidates.ALL;
   }
 
-  /** Pages that may have a match although they lack its terms, because a release wrote them. */
-  default Candidates unindexed(Filter.Leaf leaf) {
-    return Candidates.NONE;
+  /** The {@linkplain ErrorWords#STALE_PAGES stale pages} that may match without the terms. */
+  default Candidates stalePages(Filter.Leaf leaf) {
+    return leaf.searchedWords().isEmpty()
+        ? Candidates.NONE
+        : Candidates.allOf(
+            List.of(
+                ErrorWords.STALE_PAGES,
+                CandidateDerivation.derive(Filter.exists(leaf.field()), this)));
   }
 
   /** The fields and attributes whose words the store indexes because they describe errors. */

@@ -8,11 +8,10 @@ import java.math.RoundingMode;
  * Orders strings that are decimal numbers, as journald and Loki's clients send them, by value.
  *
  * <p>A comparison is typed, so {@code >= 500} misses "503", and {@code >= "500"} matches "99".
- * Filters are stored in deletions and sent to the shards of older releases, which would reject a
- * new kind of filter. The order is therefore written as a regular expression. A greater number has
- * more integer digits, or a greater digit after an equal start: above 42.5 are {@code [1-9]\d{2,}},
- * {@code [5-9]\d} and {@code 4[3-9]} with any fraction, {@code 42\.[6-9]\d*} and {@code
- * 42\.50*[1-9]\d*}.
+ * Filters are stored in deletions, so a new kind of filter would be a new format of their frames.
+ * The order is therefore written as a regular expression. A greater number has more integer digits,
+ * or a greater digit after an equal start: above 42.5 are {@code [1-9]\d{2,}}, {@code [5-9]\d} and
+ * {@code 4[3-9]} with any fraction, {@code 42\.[6-9]\d*} and {@code 42\.50*[1-9]\d*}.
  */
 public final class NumericStrings {
 

@@ -62,18 +62,18 @@ public final class PageFilter {
    *     words
    */
   public static PageFilter compile(Filter filter) {
-    return compile(filter, TextRules.CURRENT);
+    return compile(filter, WordMatcher.SEARCH);
   }
 
-  /** The same, with the given rules for words. */
-  public static PageFilter compile(Filter filter, TextRules rules) {
-    return new PageFilter(node(filter, rules, rules.negated()));
+  /** The same, with another matcher of words. */
+  public static PageFilter compile(Filter filter, WordMatcher words) {
+    return new PageFilter(node(filter, words, words.negated()));
   }
 
   /**
-   * @param negated the rules below the next negation
+   * @param negated the matcher below the next negation
    */
-  private static Node node(Filter filter, TextRules rules, TextRules negated) {
+  private static Node node(Filter filter, WordMatcher words, WordMatcher negated) {
     return switch (filter) {
       case Filter.All all -> new Constant(true);
       case Filter.None none -> new Constant(false);
@@ -81,40 +81,38 @@ public final class PageFilter {
           new And(
               and.parts().stream()
                   .sorted(Comparator.comparingInt(PageFilter::effort))
-                  .map(part -> node(part, rules, negated))
+                  .map(part -> node(part, words, negated))
                   .toList());
       case Filter.Or or ->
-          new Or(or.parts().stream().map(part -> alternative(part, rules, negated)).toList());
-      case Filter.Not not -> new Not(node(not.part(), negated, rules));
+          new Or(or.parts().stream().map(part -> alternative(part, words, negated)).toList());
+      case Filter.Not not -> new Not(node(not.part(), negated, words));
       case Filter.Compare compare ->
           new Leaf(compare, ComparisonPredicates.of(compare.comparison(), compare.value()));
       case Filter.In in -> new Leaf(in, ComparisonPredicates.AnyOf.of(in.values()));
       case Filter.Exists exists -> new Leaf(exists, new ComparisonPredicates.Anything());
-      case Filter.Regex regex -> new Leaf(regex, RegexPredicate.of(rules.pattern(regex)));
-      case Filter.Word word -> new Leaf(word, TextPredicates.phrase(word.word(), false, rules));
-      case Filter.Phrase phrase ->
-          new Leaf(phrase, TextPredicates.phrase(phrase.text(), false, rules));
-      case Filter.WordPrefix prefix ->
-          new Leaf(prefix, TextPredicates.phrase(prefix.prefix(), true, rules));
+      case Filter.Regex regex -> new Leaf(regex, RegexPredicate.of(words.pattern(regex)));
+      case Filter.Word word -> new Leaf(word, words.phrase(word.word(), false));
+      case Filter.Phrase phrase -> new Leaf(phrase, words.phrase(phrase.text(), false));
+      case Filter.WordPrefix prefix -> new Leaf(prefix, words.phrase(prefix.prefix(), true));
       case Filter.Substring substring ->
           new Leaf(substring, TextPredicates.substring(substring.text(), substring.ignoreCase()));
     };
   }
 
-  private static Node alternative(Filter part, TextRules rules, TextRules negated) {
+  private static Node alternative(Filter part, WordMatcher words, WordMatcher negated) {
     return effort(part) >= TEXT_SEARCH_EFFORT
-        ? new Guarded(part, node(part, rules, negated))
-        : node(part, rules, negated);
+        ? new Guarded(part, node(part, words, negated))
+        : node(part, words, negated);
   }
 
   /** The predicate that a filter of one field applies to its values. */
   public static ValuePredicate valuePredicate(Filter filter) {
-    return valuePredicate(filter, TextRules.CURRENT);
+    return valuePredicate(filter, WordMatcher.SEARCH);
   }
 
-  /** The same, with the given rules for words. */
-  public static ValuePredicate valuePredicate(Filter filter, TextRules rules) {
-    return ((Leaf) node(filter, rules, rules)).test();
+  /** The same, with another matcher of words. */
+  public static ValuePredicate valuePredicate(Filter filter, WordMatcher words) {
+    return ((Leaf) node(filter, words, words)).test();
   }
 
   /**

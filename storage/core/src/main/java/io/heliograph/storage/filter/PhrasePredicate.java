@@ -18,7 +18,7 @@ final class PhrasePredicate
   private final Tokenizer tokenizer;
   private final List<Bytes> words;
   private final boolean lastIsPrefix;
-  private final TextRules rules;
+  private final boolean includesEscaped;
   private final boolean decodesLetters;
   private final WordSearch search;
   private final long lastWordBit;
@@ -33,13 +33,13 @@ final class PhrasePredicate
       Tokenizer tokenizer,
       List<Bytes> words,
       boolean lastIsPrefix,
-      TextRules rules,
+      boolean includesEscaped,
       boolean decodesLetters) {
     this.decodesLetters = decodesLetters;
     this.tokenizer = tokenizer;
     this.words = words;
     this.lastIsPrefix = lastIsPrefix;
-    this.rules = rules;
+    this.includesEscaped = includesEscaped;
     this.search = WordSearch.of(words);
     this.ignoresVariables = !lastIsPrefix && words.stream().allMatch(PhrasePredicate::isConstant);
     this.lastWordBit = 1L << (words.size() - 1);
@@ -63,7 +63,7 @@ final class PhrasePredicate
     state = 0;
     matched = false;
     tokenizer.tokenize(data, offset, length, this);
-    if (!matched && rules.readsEscapes()) {
+    if (!matched && includesEscaped) {
       state = 0;
       tokenizer.tokenizeUnescaped(data, offset, length, this);
     }

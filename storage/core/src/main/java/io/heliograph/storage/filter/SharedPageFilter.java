@@ -12,13 +12,11 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 public final class SharedPageFilter {
 
   private final Filter filter;
-  private final TextRules rules;
   private final ConcurrentLinkedDeque<PageFilter> idle = new ConcurrentLinkedDeque<>();
 
-  private SharedPageFilter(Filter filter, TextRules rules) {
-    this.rules = rules;
+  private SharedPageFilter(Filter filter) {
     this.filter = filter;
-    idle.push(PageFilter.compile(filter, rules));
+    idle.push(PageFilter.compile(filter));
   }
 
   /**
@@ -28,12 +26,7 @@ public final class SharedPageFilter {
    *     words
    */
   public static SharedPageFilter compile(Filter filter) {
-    return compile(filter, TextRules.CURRENT);
-  }
-
-  /** The same, with the given rules for words. */
-  public static SharedPageFilter compile(Filter filter, TextRules rules) {
-    return new SharedPageFilter(filter, rules);
+    return new SharedPageFilter(filter);
   }
 
   /**
@@ -49,7 +42,7 @@ public final class SharedPageFilter {
   /** See {@link PageFilter#evaluate(ColumnResolver, RowSet, SearchBudget)}. */
   public RowSet evaluate(ColumnResolver page, RowSet among, SearchBudget budget) {
     PageFilter borrowed =
-        Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter, rules));
+        Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
     try {
       return borrowed.evaluate(page, among, budget);
     } finally {

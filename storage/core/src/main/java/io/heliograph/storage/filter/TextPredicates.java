@@ -14,8 +14,21 @@ final class TextPredicates {
 
   private TextPredicates() {}
 
-  /** Matches the words of {@code text} consecutively; the last one may be a prefix. */
-  static ValuePredicate phrase(String text, boolean lastIsPrefix, TextRules rules) {
+  record Words(boolean includesEscaped) implements WordMatcher {
+
+    @Override
+    public ValuePredicate phrase(String text, boolean lastIsPrefix) {
+      return TextPredicates.phrase(text, lastIsPrefix, includesEscaped);
+    }
+
+    @Override
+    public WordMatcher negated() {
+      return SEARCH;
+    }
+  }
+
+  /** See {@link WordMatcher#phrase}. */
+  static ValuePredicate phrase(String text, boolean lastIsPrefix, boolean includesEscaped) {
     Tokenizer tokenizer = new Tokenizer();
     List<Bytes> words = tokenizer.words(Bytes.utf8(text));
     checkArgument(
@@ -26,11 +39,7 @@ final class TextPredicates {
         words.size(),
         Filter.Phrase.MAX_WORDS);
     return new PhrasePredicate(
-        tokenizer,
-        words,
-        lastIsPrefix,
-        rules,
-        rules.isExtended() && EscapedLetters.areReadFor(text));
+        tokenizer, words, lastIsPrefix, includesEscaped, EscapedLetters.areReadFor(text));
   }
 
   static ValuePredicate substring(String text, boolean ignoreCase) {

@@ -163,19 +163,6 @@ public final class Tokenizer {
     return (buffer, offset, length) -> words.add(Bytes.copyOf(buffer, offset, length));
   }
 
-  /**
-   * Returns the index words for a query string: one list for each form that pages may contain.
-   * Older pages were tokenized without normalization.
-   */
-  public List<List<Bytes>> indexedWords(Bytes text) {
-    if (VisibleText.isPlain(text.unsafeArray(), 0, text.length())) {
-      return List.of(words(text));
-    }
-    List<Bytes> written = new ArrayList<>();
-    tokenizeAsWritten(text.unsafeArray(), 0, text.length(), collectingSink(written));
-    return List.of(words(text), written);
-  }
-
   private static int separatorLength(byte[] text, int at, int end) {
     return text[at] >= 0 ? 1 : Utf8Chars.length(Utf8Chars.codePoint(text, at, end));
   }

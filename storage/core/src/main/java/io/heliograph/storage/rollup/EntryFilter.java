@@ -7,9 +7,9 @@ import com.google.common.collect.Comparators;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.filter.ValuePredicate;
+import io.heliograph.storage.filter.WordMatcher;
 import io.heliograph.storage.page.Bytes;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -63,27 +63,27 @@ public final class EntryFilter {
 
   private final Filter filter;
 
-  /** By identity, because equal conditions have other rules inside a negation. */
-  private final IdentityHashMap<Filter, TextRules> rules = new IdentityHashMap<>();
+  /** By identity, because equal conditions have another matcher inside a negation. */
+  private final IdentityHashMap<Filter, WordMatcher> matchers = new IdentityHashMap<>();
 
   private final IdentityHashMap<Filter, ValuePredicate> predicates = new IdentityHashMap<>();
   private final Map<String, MaskedPhrase> phrases = new HashMap<>();
 
   public EntryFilter(Filter filter) {
-    this(filter, TextRules.V2);
+    this(filter, WordMatcher.SEARCH);
   }
 
-  public EntryFilter(Filter filter, TextRules rules) {
+  public EntryFilter(Filter filter, WordMatcher words) {
     this.filter = filter;
-    assignRules(filter, rules, rules.negated());
+    assignMatchers(filter, words, words.negated());
   }
 
-  private void assignRules(Filter part, TextRules own, TextRules negated) {
+  private void assignMatchers(Filter part, WordMatcher own, WordMatcher negated) {
     switch (part) {
-      case Filter.And and -> and.parts().forEach(each -> assignRules(each, own, negated));
-      case Filter.Or or -> or.parts().forEach(each -> assignRules(each, own, negated));
-      case Filter.Not not -> assignRules(not.part(), negated, own);
-      default -> rules.put(part, own);
+      case Filter.And and -> and.parts().forEach(each -> assignMatchers(each, own, negated));
+      case Filter.Or or -> or.parts().forEach(each -> assignMatchers(each, own, negated));
+      case Filter.Not not -> assignMatchers(not.part(), negated, own);
+      default -> matchers.put(part, own);
     }
   }
 
@@ -196,7 +196,9 @@ public final class EntryFilter {
 
   private boolean isMentioned(Filter.Leaf leaf, String text) {
     boolean isWords = leaf instanceof Filter.Word || leaf instanceof Filter.Phrase;
-    if (isWords && requireNonNull(rules.get(leaf)).sparesEscaped() && !test(leaf, Value.of(text))) {
+    if (isWords
+        && !requireNonNull(matchers.get(leaf)).includesEscaped()
+        && !test(leaf, Value.of(text))) {
       return false;
     }
     return literals(leaf).stream()
@@ -231,7 +233,7 @@ public final class EntryFilter {
   private boolean test(Filter.Leaf leaf, Value value) {
     ValuePredicate predicate =
         predicates.computeIfAbsent(
-            leaf, _ -> PageFilter.valuePredicate(leaf, requireNonNull(rules.get(leaf))));
+            leaf, _ -> PageFilter.valuePredicate(leaf, requireNonNull(matchers.get(leaf))));
     return switch (value) {
       case Value.Text(Bytes utf8) -> predicate.text(utf8.unsafeArray(), 0, utf8.length());
       case Value.Binary(Bytes bytes) -> predicate.binary(bytes.unsafeArray(), 0, bytes.length());

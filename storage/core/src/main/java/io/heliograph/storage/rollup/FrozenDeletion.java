@@ -50,7 +50,7 @@ public final class FrozenDeletion {
     this.frozen = frozen;
     this.times = times;
     this.rows = rows;
-    this.filter = new EntryFilter(rows.edit().filter(), rows.edit().rules());
+    this.filter = new EntryFilter(rows.edit().filter(), rows.edit().words());
     this.range = TimeRange.closed(rows.edit().minTimeUnixNanos(), rows.edit().maxTimeUnixNanos());
   }
 

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
-import io.heliograph.storage.filter.TextRules;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 
@@ -19,8 +19,7 @@ import java.time.Duration;
  * @param age the age that the partitions have reached. A partition ignores the decision if it has
  *     had one with the same or a higher age
  * @param range event times
- * @param hasRulesV2 false in the decisions of release 064b7a6 and earlier ones, which omit it
- * @param isExtended false in those of release 6fe9f85 too, and while one of its servers runs
+ * @param textRules names the rules by which the filters read log records
  */
 public record Thinning(
     long afterOffset,
@@ -29,8 +28,7 @@ public record Thinning(
     TimeRange range,
     Selection expired,
     Selection kept,
-    boolean hasRulesV2,
-    boolean isExtended) {
+    Bytes textRules) {
 
   /**
    * Limits the cost of changing rules, because each rewrite may need a download. After this many, a
@@ -38,8 +36,7 @@ public record Thinning(
    */
   public static final int REWRITES_MAX = 2;
 
-  private static final int RULES_V2 = 2;
-  private static final int RULES_V5 = 5;
+  private static final Bytes TEXT_RULES = Bytes.copyOf(new byte[] {2, 5});
 
   public Thinning {
     checkArgument(
@@ -58,17 +55,12 @@ public record Thinning(
       TimeRange range,
       Selection expired,
       Selection kept) {
-    this(afterOffset, lastOffset, age, range, expired, kept, true, true);
+    this(afterOffset, lastOffset, age, range, expired, kept, TEXT_RULES);
   }
 
-  /** The same decision, as servers of release 6fe9f85 apply it. */
-  public Thinning withoutExtensions() {
-    return new Thinning(afterOffset, lastOffset, age, range, expired, kept, hasRulesV2, false);
-  }
-
-  /** The rules by which the filters read log records. */
-  public TextRules rules() {
-    return isExtended ? TextRules.V5 : hasRulesV2 ? TextRules.V2 : TextRules.V1;
+  /** Whether the filters read log records as a query does. The upgrade module evaluates others. */
+  public boolean isCurrent() {
+    return textRules.equals(TEXT_RULES);
   }
 
   public void encode(ByteOutput out) {
@@ -79,12 +71,7 @@ public record Thinning(
     out.u64(range.endUnixNanos());
     expired.encode(out);
     kept.encode(out);
-    if (hasRulesV2) {
-      out.u8(RULES_V2);
-    }
-    if (isExtended) {
-      out.u8(RULES_V5);
-    }
+    out.bytes(textRules.unsafeArray());
   }
 
   /**
@@ -99,8 +86,7 @@ public record Thinning(
           new TimeRange(in.u64(), in.u64()),
           Selection.decode(in),
           Selection.decode(in),
-          in.remaining() > 0 && in.u8() == RULES_V2,
-          in.remaining() > 0 && in.u8() == RULES_V5);
+          Bytes.copyOf(in.bytes(in.remaining())));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new CorruptBytesException("invalid thinning decision: " + e.getMessage());
     }

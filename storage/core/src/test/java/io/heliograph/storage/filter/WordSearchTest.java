@@ -37,7 +37,7 @@ class WordSearchTest {
     try (PageBuilder page = new PageBuilder(PageOptions.LIVE)) {
       texts.forEach(text -> page.bytes(TEXT).add(Bytes.utf8(text)));
       BytesColumn column = page.snapshot().bytes(TEXT);
-      return column.in(TextPredicates.phrase(words, false, TextRules.V2).texts(column, budget));
+      return column.in(TextPredicates.phrase(words, false, true).texts(column, budget));
     }
   }
 

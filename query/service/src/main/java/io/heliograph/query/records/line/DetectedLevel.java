@@ -7,7 +7,6 @@ import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import java.util.Arrays;
 import java.util.List;
@@ -47,9 +46,9 @@ enum DetectedLevel {
   /**
    * @param severityNumber the severity number as sent or detected; 0 if there is none
    */
-  static String of(long severityNumber, String severityText, TextRules rules) {
+  static String of(long severityNumber, String severityText) {
     int index = index(severityNumber);
-    return NAMES.get(index == UNKNOWN_INDEX ? index(severityText, rules) : index);
+    return NAMES.get(index == UNKNOWN_INDEX ? index(severityText) : index);
   }
 
   /** The index in {@link #NAMES} of a severity number's level. */
@@ -58,10 +57,10 @@ enum DetectedLevel {
     return range == 0 ? UNKNOWN_INDEX : range - 1;
   }
 
-  /** The index of a severity text's level. Older pages store no number for a named level. */
-  static int index(String severityText, TextRules rules) {
+  /** The index of a severity text's level. A page need not store a number for it. */
+  static int index(String severityText) {
     byte[] name = severityText.getBytes(UTF_8);
-    return index(LevelNames.severity(name, 0, name.length, rules));
+    return index(LevelNames.severity(name, 0, name.length));
   }
 
   /** Records that can have the level of this name, including records without a number. */

@@ -186,7 +186,7 @@ final class LabelColumns {
   private int[] levelsOfSeverityTexts() {
     BytesColumn texts = ((Values.Text) page.resolve(LogFields.SEVERITY_TEXT).getFirst()).column();
     int[] levels = new int[texts.entryCount()];
-    Arrays.setAll(levels, entry -> DetectedLevel.index(texts.entry(entry).utf8(), page.rules()));
+    Arrays.setAll(levels, entry -> DetectedLevel.index(texts.entry(entry).utf8()));
     return texts.codes(levels).toArray();
   }
 

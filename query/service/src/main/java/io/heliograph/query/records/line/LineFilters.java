@@ -21,7 +21,6 @@ import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
@@ -125,16 +124,11 @@ public final class LineFilters {
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if a search is invalid
    */
   public static List<Filter> searches(List<LabelMatcher> matchers) {
-    return searches(matchers, TextRules.CURRENT);
-  }
-
-  /** The same, with the given rules for words. */
-  public static List<Filter> searches(List<LabelMatcher> matchers, TextRules rules) {
     List<Filter> filters = new ArrayList<>();
     for (LabelMatcher matcher : matchers) {
       if (LogQuery.isSearch(matcher)) {
         try {
-          filters.add(SearchBox.filter(matcher.value(), rules));
+          filters.add(SearchBox.filter(matcher.value()));
         } catch (SearchBoxException e) {
           throw ApiErrors.invalid("query", "invalid " + LogQuery.SEARCH + ": " + e.getMessage());
         }

@@ -6,7 +6,6 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.Bytes;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
@@ -126,12 +125,7 @@ public final class RecordLabels {
             shared.scopes.computeIfAbsent(
                 page.scopeRow(row),
                 scope -> scope(SharedMessage.of(shared.origins.scope(scope)).message())));
-    addLevel(
-        labels,
-        page.severities().at(row),
-        page.severityNumber(row),
-        page.severityText(row),
-        page.rules());
+    addLevel(labels, page.severities().at(row), page.severityNumber(row), page.severityText(row));
     labels.put("event_name", page.eventName(row));
     labels.put(TRACE_ID, hex(page.sentTraceIds().at(row)));
     labels.put(SPAN_ID, hex(page.sentSpanIds().at(row)));
@@ -145,8 +139,8 @@ public final class RecordLabels {
    * @param number the severity number as sent
    */
   private static void addLevel(
-      Map<String, String> labels, long severity, long number, String text, TextRules rules) {
-    labels.put(DetectedLevel.LABEL, DetectedLevel.of(severity, text, rules));
+      Map<String, String> labels, long severity, long number, String text) {
+    labels.put(DetectedLevel.LABEL, DetectedLevel.of(severity, text));
     labels.put(SEVERITY_NUMBER, number == 0 ? "" : Long.toString(number));
     labels.put("severity_text", text);
   }
@@ -160,12 +154,7 @@ public final class RecordLabels {
   public static Labels own(LogRecord record, int foundSeverity, Bytes scope) {
     Map<String, String> labels = scope(scope);
     int number = record.getSeverityNumberValue();
-    addLevel(
-        labels,
-        number == 0 ? foundSeverity : number,
-        number,
-        record.getSeverityText(),
-        TextRules.CURRENT);
+    addLevel(labels, number == 0 ? foundSeverity : number, number, record.getSeverityText());
     labels.put("event_name", record.getEventName());
     labels.put(TRACE_ID, HEX.formatHex(record.getTraceId().toByteArray()));
     labels.put(SPAN_ID, HEX.formatHex(record.getSpanId().toByteArray()));

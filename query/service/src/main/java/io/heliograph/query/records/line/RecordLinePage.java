@@ -21,7 +21,7 @@ import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A record page as a page of lines. Confined to one thread at a time. */
-final class RecordLinePage implements LinePage {
+public final class RecordLinePage implements LinePage {
 
   /**
    * Lines are tested one by one if fewer rows remain than the entry count divided by this value.
@@ -80,6 +80,11 @@ final class RecordLinePage implements LinePage {
     this.weights = weights;
     this.decoders = decoders;
     this.columns = new LabelColumns(page, decoders.labels);
+  }
+
+  /** The lines of a page, for a reader that does not compare their positions. */
+  public static LinePage of(RecordPage page) {
+    return new RecordLinePage(page, 0, TimeRange.ALL, _ -> 1, new Decoders());
   }
 
   @Override

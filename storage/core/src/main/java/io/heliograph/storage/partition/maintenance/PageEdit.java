@@ -2,7 +2,7 @@ package io.heliograph.storage.partition.maintenance;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.TextRules;
+import io.heliograph.storage.filter.WordMatcher;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -32,9 +32,9 @@ public interface PageEdit {
     return Filter.NONE;
   }
 
-  /** The rules by which {@link #filter} finds words. */
-  default TextRules rules() {
-    return TextRules.V2;
+  /** Finds the words of {@link #filter}. */
+  default WordMatcher words() {
+    return WordMatcher.SEARCH;
   }
 
   /**

@@ -1,7 +1,8 @@
-package io.heliograph.logindex.record;
+package io.heliograph.upgrade.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.logindex.substring.SubstringTerms;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** A page of release 6fe9f85 lacks some terms, and is a candidate nevertheless. */
-final class ReleasedPagesTest {
+final class StaleTermsTest {
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
   private static final PageSummary RELEASED = page(new PageRange(ErrorWords.INDEXED.name(), 2, 2));
   private static final PageSummary CURRENT = page(ErrorWords.INDEXED);
@@ -43,12 +44,12 @@ final class ReleasedPagesTest {
   @Test
   void pageWithOtherBodies_mayHaveAnyTextInBytes() throws SearchBoxException {
     for (String query : List.of("ORD4711", "ord4711*", "/unknown symbol/")) {
-      assertOnlyReleasedIsCandidate(query, RecordTerms.BODY_FIELD, RecordTerms.NON_STRING);
+      assertOnlyReleasedIsCandidate(query, "body", Bytes.utf8("maps"));
       assertThat(RELEASED.canMatch(candidates(query), _ -> false)).isFalse();
       assertThat(
               RELEASED.canMatch(
-                  ReleasedPages.withoutBytes(candidates(query)),
-                  term -> term.term().equals(RecordTerms.NON_STRING)))
+                  StaleTerms.withoutBytes(candidates(query)),
+                  term -> term.term().equals(Bytes.utf8("maps"))))
           .isFalse();
     }
   }
@@ -61,14 +62,24 @@ final class ReleasedPagesTest {
   }
 
   @Test
+  void pageOf064b7a6_mayHaveAWordAfterAnEscape() throws SearchBoxException {
+    PageSummary earlier = page(new PageRange(ErrorWords.INDEXED.name(), 1, 1));
+    Predicate<Candidates.Term> grams = term -> term.field().startsWith("gram.");
+
+    assertThat(earlier.canMatch(candidates("timeout"), grams)).isTrue();
+    assertThat(earlier.canMatch(candidates("timeout"), _ -> false)).isFalse();
+    assertThat(RELEASED.canMatch(candidates("timeout"), grams)).isFalse();
+  }
+
+  @Test
   void page_mayHaveAWordWithEscapedLetters() throws SearchBoxException {
-    assertOnlyReleasedIsCandidate("Börse", RecordTerms.WORD_FIELD, Bytes.utf8("u00f6rse"));
+    assertOnlyReleasedIsCandidate("Börse", "word", Bytes.utf8("u00f6rse"));
   }
 
   @Test
   void wordWithoutAsciiParts_selectsOnlyPagesWithItsEscapes() throws SearchBoxException {
-    assertOnlyReleasedIsCandidate("ошибка", RecordTerms.WORD_FIELD, Bytes.utf8("u041e"));
-    assertOnlyReleasedIsCandidate("東京", RecordTerms.WORD_FIELD, Bytes.utf8("u6771"));
+    assertOnlyReleasedIsCandidate("ошибка", "word", Bytes.utf8("u041e"));
+    assertOnlyReleasedIsCandidate("東京", "word", Bytes.utf8("u6771"));
     assertThat(RELEASED.canMatch(candidates("ошибка"), _ -> false)).isFalse();
   }
 
