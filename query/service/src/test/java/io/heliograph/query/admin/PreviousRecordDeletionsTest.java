@@ -22,7 +22,6 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.otlp.OtlpValues;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
-import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -94,7 +93,9 @@ final class PreviousRecordDeletionsTest {
           .setKind(Span.SpanKind.SPAN_KIND_SERVER)
           .setStartTimeUnixNano(shard.clock.unixNanos() - 1)
           .setEndTimeUnixNano(shard.clock.unixNanos())
-          .setStatus(Status.newBuilder().setCodeValue(2).setMessage(message));
+          .addEventsBuilder()
+          .setName("exception")
+          .addAttributes(Telemetry.text("exception.type", message));
     }
     shard.sendCounted(spans.build());
     shard.tick();
