@@ -78,7 +78,6 @@ public final class RecordSource {
 
   private final Map<Filter, Candidates> candidatesOfParts = new ConcurrentHashMap<>();
 
-
   /** Reads all frames of the snapshot. */
   public RecordSource(SearchSnapshot snapshot, SearchBudget budget) {
     this(snapshot, budget, LogEnds.NONE, snapshot.applied());
