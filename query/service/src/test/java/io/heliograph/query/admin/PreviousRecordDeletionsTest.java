@@ -26,6 +26,7 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,7 +118,8 @@ final class PreviousRecordDeletionsTest {
       Call call = new Call(TenantScope.all(QueryFixture.TENANT), budget);
       return Ticks.until(
           Futures.submit(
-              () -> method.part().run(shard.shards().local(), call, request),
+              () ->
+                  Objects.requireNonNull(method).part().run(shard.shards().local(), call, request),
               Thread::startVirtualThread),
           shard::tick);
     }
