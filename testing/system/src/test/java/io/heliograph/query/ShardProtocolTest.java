@@ -54,7 +54,7 @@ class ShardProtocolTest {
   }
 
   /** The methods of a server with all features. */
-  static List<ShardMethod> methods(Path directory) {
+  private static List<ShardMethod> methods(Path directory) {
     RetentionHost unused =
         Reflection.newProxy(
             RetentionHost.class,
