@@ -11,6 +11,7 @@ import io.heliograph.query.traceql.MatchingTraces;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.thinning.Thinning;
 import io.heliograph.storage.thinning.TraceSet;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanParts;
@@ -42,7 +43,13 @@ final class TraceMatches {
   record Found(List<TraceSet> traces) {}
 
   static final ShardCodecs CODECS =
-      ShardCodecs.DEFAULT.via(TraceSet.class, long[].class, TraceSet::hashes, TraceSet::of);
+      ShardCodecs.DEFAULT
+          .via(TraceSet.class, long[].class, TraceSet::hashes, TraceSet::of)
+          .via(
+              Thinning.class,
+              PreviousDecision.class,
+              PreviousDecision::of,
+              PreviousDecision::decision);
 
   static final ShardCall<Request, Found> FIND =
       ShardCall.of("retention.traces", Request.class, Found.class, CODECS, TraceMatches::find);

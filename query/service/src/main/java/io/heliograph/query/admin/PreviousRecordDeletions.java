@@ -18,11 +18,15 @@ import java.util.stream.Stream;
 record PreviousRecordDeletions(
     RecordDeletions records, CopyDeletions copies, DeletionPreviews previews) {
 
-  /** The names that such a server sends. Only the last one finds words as written. */
+  /** The names that such a server can send. V4 and V7 find words only as written. */
   enum Rules {
+    V1,
     V2,
     V3,
-    V4
+    V4,
+    V5,
+    V6,
+    V7
   }
 
   record Plain(Filter filter, TimeRange range) {}
@@ -30,7 +34,7 @@ record PreviousRecordDeletions(
   record ByRules(Filter filter, TimeRange range, Rules rules) {
 
     RecordSelection selection() {
-      return new RecordSelection(filter, range, rules != Rules.V4);
+      return new RecordSelection(filter, range, rules != Rules.V4 && rules != Rules.V7);
     }
   }
 
