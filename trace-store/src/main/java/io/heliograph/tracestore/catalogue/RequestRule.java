@@ -24,8 +24,8 @@ final class RequestRule {
   private RequestRule() {}
 
   /**
-   * Selects the requests among the keys of one service, in their order. If a shard of 77075f8
-   * returned internal spans, the runs among them are unknown, so all internal spans count.
+   * Selects the requests among the keys of one service, in their order. If the keys of internal
+   * spans have no roles, the runs among them are unknown, so all internal spans count.
    *
    * @param hasCallers whether the graph has shown that the spans with unknown parents are requests
    */

@@ -159,7 +159,7 @@ final class ReceiptJson {
           default -> in.skipChildren();
         }
       }
-      return version == VERSION ? receipt(unixMillis, alerts) : Receipt.NONE;
+      return version != VERSION ? Receipt.NONE : receipt(unixMillis, alerts);
     } catch (IOException e) {
       return Receipt.NONE;
     }
