@@ -5,9 +5,8 @@
  *
  * <p>Subpackages provide a fault-injecting file system ({@link io.heliograph.testkit.fs}),
  * telemetry with ground truth ({@link io.heliograph.testkit.otlp}), Prometheus remote write ({@link
- * io.heliograph.testkit.prometheus}), requests for every protocol ({@link
- * io.heliograph.testkit.requests}) and release compatibility checks ({@link
- * io.heliograph.testkit.release}).
+ * io.heliograph.testkit.prometheus}) and requests for every protocol ({@link
+ * io.heliograph.testkit.requests}).
  */
 @NullMarked
 package io.heliograph.testkit;
