@@ -10,24 +10,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Detector states of each version, written after a day of {@link #traffic}. */
+/** A detector state that was written after a day of {@link #traffic}. */
 class GoldenStateTest {
 
   private static Traffic traffic() {
     return new Traffic(1).with("shop", "buy", 5);
   }
 
-  private static byte[] golden(String version) throws IOException {
+  private static byte[] golden() throws IOException {
     try (InputStream in =
-        GoldenStateTest.class.getResourceAsStream("/format/" + version + ".state")) {
-      return requireNonNull(in, version).readAllBytes();
+        GoldenStateTest.class.getResourceAsStream("/format/v10.state")) {
+      return requireNonNull(in).readAllBytes();
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10"})
-  void restoredState_alertsWithoutRetraining(String version) throws IOException {
-    Detector detector = Detector.decode(DetectorSettings.STANDARD, golden(version));
+  @Test
+  void restoredState_alertsWithoutRetraining() throws IOException {
+    Detector detector = Detector.decode(DetectorSettings.STANDARD, golden());
     Traffic traffic = traffic();
     traffic.pause(Traffic.DAY);
     assertThat(traffic.feed(detector, 360)).isEmpty();
@@ -41,7 +40,7 @@ class GoldenStateTest {
 
   @Test
   void currentVersion_isWrittenAsItWasRead() throws IOException {
-    byte[] state = golden("v10");
+    byte[] state = golden();
     assertThat(Detector.decode(DetectorSettings.STANDARD, state).encode()).isEqualTo(state);
   }
 }

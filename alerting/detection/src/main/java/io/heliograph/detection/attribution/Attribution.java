@@ -164,8 +164,6 @@ public final class Attribution {
 
   public void transfer(State state) {
     graph.transfer(state);
-    if (state.hasCauses()) {
-      locations.transfer(state);
-    }
+    locations.transfer(state);
   }
 }

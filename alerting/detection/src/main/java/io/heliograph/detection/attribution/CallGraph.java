@@ -122,17 +122,15 @@ public final class CallGraph {
           state.of(caller),
           state.verbatim(callee),
           state.of(unixSeconds),
-          state.hasCauses() ? Cause.Kind.valueOf(state.verbatim(peer.name())) : peer,
-          state.hasCauses() ? calls.transfer(state) : calls);
+          Cause.Kind.valueOf(state.verbatim(peer.name())),
+          calls.transfer(state));
     }
   }
 
   void transfer(State state) {
-    if (state.hasCauses()) {
-      state
-          .all(nodes(), () -> new Node(""), node -> node.transfer(state))
-          .forEach(node -> nodes.put(node.name, node));
-    }
+    state
+        .all(nodes(), () -> new Node(""), node -> node.transfer(state))
+        .forEach(node -> nodes.put(node.name, node));
     List<StoredEdge> all =
         nodes().stream()
             .flatMap(node -> node.callees.values().stream())

@@ -107,8 +107,6 @@ final class Locations {
 
   void transfer(State state) {
     monitor.transfer(state);
-    if (state.hasLostLocations()) {
-      lost.transfer(state);
-    }
+    lost.transfer(state);
   }
 }

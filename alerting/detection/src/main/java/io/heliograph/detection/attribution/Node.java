@@ -173,9 +173,7 @@ final class Node {
     node.requests.transfer(state);
     node.sends.transfer(state);
     node.elsewhere.transfer(state);
-    if (state.hasLostLocations()) {
-      node.errorLogs.transfer(state);
-    }
+    node.errorLogs.transfer(state);
     state
         .all(
             environments.entrySet(),

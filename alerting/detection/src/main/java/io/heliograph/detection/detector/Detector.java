@@ -495,8 +495,6 @@ public final class Detector {
             decisions,
             () -> new Decision.Expected(0, ""),
             one -> StateFormat.transfer(one, state)));
-    if (state.hasMonitors()) {
-      pauseSeconds = state.of(pauseSeconds);
-    }
+    pauseSeconds = state.of(pauseSeconds);
   }
 }

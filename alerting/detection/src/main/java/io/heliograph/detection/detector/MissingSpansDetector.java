@@ -176,9 +176,7 @@ final class MissingSpansDetector {
     isMissing = state.of(isMissing);
     stepsInState = state.of(stepsInState);
     transitionSteps = state.of(transitionSteps);
-    if (state.hasMonitors()) {
-      silentSteps = state.of(silentSteps);
-      gaps.transfer(state);
-    }
+    silentSteps = state.of(silentSteps);
+    gaps.transfer(state);
   }
 }

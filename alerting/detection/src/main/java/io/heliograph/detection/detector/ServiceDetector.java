@@ -148,7 +148,7 @@ final class ServiceDetector {
     ByteArrayDataOutput out = ByteStreams.newDataOutput();
     transfer(State.writing(out));
     return new ServiceDetector("")
-        .transfer(State.reading(ByteStreams.newDataInput(out.toByteArray()), State.VERSION));
+        .transfer(State.reading(ByteStreams.newDataInput(out.toByteArray())));
   }
 
   /** Requires at least one operation. */
@@ -448,13 +448,9 @@ final class ServiceDetector {
     version = state.of(version);
     versionUnixSeconds = state.of(versionUnixSeconds);
     evidence = state.of(evidence);
-    if (state.hasSymptoms()) {
-      symptoms.transfer(state);
-      isFollowing = state.of(isFollowing);
-    }
-    if (state.hasMonitors()) {
-      models.transferMonitors(state);
-    }
+    symptoms.transfer(state);
+    isFollowing = state.of(isFollowing);
+    models.transferMonitors(state);
     return this;
   }
 }

@@ -247,8 +247,6 @@ final class ServiceModels {
     zone = BusinessCalendar.parseZone(state.of(zone.getId()));
     firstUnixSeconds = state.of(firstUnixSeconds);
     patternsUnixSeconds = state.of(patternsUnixSeconds);
-    if (state.hasSamplingHistory()) {
-      sampling.transfer(state);
-    }
+    sampling.transfer(state);
   }
 }

@@ -50,16 +50,12 @@ final class StateFormat {
       throw new IllegalArgumentException("detector state is corrupt: checksum mismatch");
     }
     int version = bytes.getInt(Integer.BYTES);
-    if (version < 1 || version > State.VERSION) {
+    if (version != State.VERSION) {
       throw new IllegalArgumentException(
-          "unsupported detector state version "
-              + version
-              + " (expected: 1 to "
-              + State.VERSION
-              + ")");
+          "unsupported detector state version " + version + " (expected: " + State.VERSION + ")");
     }
     try {
-      content.accept(State.reading(ByteStreams.newDataInput(state, HEADER_BYTES), version));
+      content.accept(State.reading(ByteStreams.newDataInput(state, HEADER_BYTES)));
     } catch (IllegalStateException e) {
       throw new IllegalArgumentException("detector state is truncated", e);
     }

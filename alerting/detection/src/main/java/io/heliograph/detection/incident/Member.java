@@ -92,10 +92,8 @@ final class Member {
 
   Member transfer(State state) {
     finding = transfer(finding, state);
-    if (state.hasCauses()) {
-      distance = state.of(distance);
-      isFinal = state.of(isFinal);
-    }
+    distance = state.of(distance);
+    isFinal = state.of(isFinal);
     return this;
   }
 
@@ -108,18 +106,16 @@ final class Member {
         state.of(finding.baselineLow()),
         state.of(finding.baselineHigh()),
         state.of(finding.calls()),
-        state.hasTotalCalls() ? state.of(finding.totalCalls()) : Finding.UNKNOWN_CALLS,
+        state.of(finding.totalCalls()),
         state.of(finding.startUnixSeconds()),
-        state.hasSymptoms() ? state.of(finding.endUnixSeconds()) : 0,
-        state.hasSymptoms() ? state.of(finding.impact()) : 0,
+        state.of(finding.endUnixSeconds()),
+        state.of(finding.impact()),
         state.of(finding.smallestFound()),
-        state.hasMonitors() ? state.of(finding.seconds()) : 0,
+        state.of(finding.seconds()),
         state.of(finding.version()),
         state.of(finding.versionUnixSeconds()),
-        state.hasOnsets()
-            ? new Finding.Period(
+        new Finding.Period(
                 state.of(finding.latest().startUnixSeconds()),
-                state.of(finding.latest().endUnixSeconds()))
-            : finding.latest());
+                state.of(finding.latest().endUnixSeconds())));
   }
 }

@@ -101,11 +101,6 @@ final class OpenAlert {
     closedUnixSeconds = state.of(closedUnixSeconds);
     evidence = state.of(evidence);
     state.all(members(), Member::new, one -> one.transfer(state)).forEach(this::add);
-    if (!state.hasCauses() && !isOpen()) {
-      close(
-          closedUnixSeconds,
-          closedUnixSeconds - (state.hasSymptoms() ? 0 : IncidentTracker.RESOLVE_SECONDS));
-    }
     return this;
   }
 }

@@ -197,18 +197,8 @@ final class OpenIncident {
     id = state.verbatim(id);
     openedUnixSeconds = state.of(openedUnixSeconds);
     alerts.addAll(state.all(alerts, () -> new OpenAlert("", 0), one -> one.transfer(state)));
-    startUnixSeconds =
-        state.hasOnsets()
-            ? state.of(startUnixSeconds)
-            : members()
-                .mapToLong(one -> one.finding().startUnixSeconds())
-                .min()
-                .orElse(openedUnixSeconds);
-    if (state.hasCauses()) {
-      transferCause(state);
-    } else {
-      blameFirstAlert();
-    }
+    startUnixSeconds = state.of(startUnixSeconds);
+    transferCause(state);
     return this;
   }
 
@@ -230,16 +220,5 @@ final class OpenIncident {
     services.addAll(state.all(services, () -> "", state::of));
     recoveredUnixSeconds = state.of(recoveredUnixSeconds);
     entryShare = state.of(entryShare);
-  }
-
-  /** Earlier versions had no cause, but kept the root's alert first. */
-  private void blameFirstAlert() {
-    String root = alerts.getFirst().service();
-    DetectionSignal signal =
-        members().map(one -> one.finding().signal()).findFirst().orElse(cause.signal());
-    cause = new Cause(root.isEmpty() ? Cause.Kind.TELEMETRY : Cause.Kind.SERVICE, root, signal, "");
-    sites.add(root);
-    alerts.forEach(alert -> services.add(alert.service()));
-    members().forEach(one -> one.distance = one.finding().service().equals(root) ? 0 : Member.FAR);
   }
 }

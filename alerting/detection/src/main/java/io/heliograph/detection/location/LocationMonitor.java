@@ -159,8 +159,6 @@ public final class LocationMonitor {
     for (LocationAnomaly anomaly : anomalies) {
       ages.put(anomaly.location(), state.of(ages.getOrDefault(anomaly.location(), 0)));
     }
-    if (state.hasLostLocations()) {
-      activity.transfer(state);
-    }
+    activity.transfer(state);
   }
 }

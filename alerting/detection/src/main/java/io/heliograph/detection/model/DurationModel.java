@@ -330,11 +330,7 @@ final class DurationModel extends WindowedModel {
     lastMean = state.of(lastMean);
     lastCalls = state.of(lastCalls);
     deviations = state.of(deviations);
-    if (state.hasMonitors()) {
-      steps = state.of(steps);
-      smallestRise = state.of(smallestRise);
-    } else {
-      steps = SETTLED_STEPS;
-    }
+    steps = state.of(steps);
+    smallestRise = state.of(smallestRise);
   }
 }

@@ -101,12 +101,7 @@ final class Episode {
   void transfer(State state) {
     sum = state.of(sum);
     isSignificant = state.of(isSignificant);
-    if (state.hasOnsets()) {
-      drift = drift.transfer(state);
-    } else {
-      // Earlier versions kept the start time.
-      var _ = state.of(0L);
-    }
+    drift = drift.transfer(state);
     observed = observed.transfer(state);
   }
 }

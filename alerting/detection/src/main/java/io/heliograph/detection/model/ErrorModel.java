@@ -370,12 +370,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       chance[i] = state.of(chance[i]);
       drift[i].transfer(state);
     }
-    if (state.hasSparseRuns()) {
-      run.transfer(state);
-      reportsRun = state.of(reportsRun);
-      hasShortHistory = state.of(hasShortHistory);
-    } else {
-      run.restart(baselineCalls, baselineShare());
-    }
+    run.transfer(state);
+    reportsRun = state.of(reportsRun);
+    hasShortHistory = state.of(hasShortHistory);
   }
 }

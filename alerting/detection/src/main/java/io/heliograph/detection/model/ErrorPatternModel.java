@@ -86,8 +86,6 @@ public final class ErrorPatternModel extends Monitor {
   void transferModels(State state) {
     season.transfer(state);
     surge.transfer(state);
-    if (state.hasOnsets()) {
-      gross.transfer(state);
-    }
+    gross.transfer(state);
   }
 }

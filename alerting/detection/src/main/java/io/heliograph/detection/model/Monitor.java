@@ -211,10 +211,8 @@ public abstract sealed class Monitor
     monitor.firstUnixSeconds = state.of(firstUnixSeconds);
     monitor.lastUnixSeconds = state.of(lastUnixSeconds);
     monitor.transferModels(state);
-    if (state.hasCauses()) {
-      monitor.deferredSteps = state.of(deferredSteps);
-      monitor.deferrableSteps = state.of(deferrableSteps);
-    }
+    monitor.deferredSteps = state.of(deferredSteps);
+    monitor.deferrableSteps = state.of(deferrableSteps);
     return monitor;
   }
 

@@ -329,14 +329,7 @@ public final class OperationModel extends Monitor {
     traffic.episode().transfer(state);
     errors.episode().transfer(state);
     duration.episode().transfer(state);
-    if (state.hasMonitors()) {
-      tail.transfer(state);
-    } else {
-      // Earlier versions kept a copy of the baseline calls.
-      var _ = state.of(0.0);
-    }
-    if (state.hasGrossFailures()) {
-      gross.transfer(state);
-    }
+    tail.transfer(state);
+    gross.transfer(state);
   }
 }

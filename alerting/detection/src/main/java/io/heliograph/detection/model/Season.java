@@ -340,10 +340,8 @@ final class Season {
       if (trainingCounts[i] > 0) {
         calls[i] = state.of(calls[i]);
         duration.set(i, state.of(duration.at(i)));
-        if (state.hasMonitors()) {
-          slow.set(i, state.of(slow.at(i)));
-          change[i] = state.of(change[i]);
-        }
+        slow.set(i, state.of(slow.at(i)));
+        change[i] = state.of(change[i]);
       }
     }
     long[] faultyWords = faulty.toLongArray();
@@ -356,8 +354,6 @@ final class Season {
     faultySteps = state.of(faultySteps);
     slotCalls = state.of(slotCalls);
     slotLogs = state.of(slotLogs);
-    if (state.hasMonitors()) {
-      slotSlow = state.of(slotSlow);
-    }
+    slotSlow = state.of(slotSlow);
   }
 }

@@ -24,12 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class State {
 
-  /** Increment when the content changes, or when the same steps would train a different model. */
+  /**
+   * Increment when the content changes, or when the same steps would train a different model. The
+   * module {@code upgrade} must then convert the previous version, or all baselines are retrained.
+   */
   public static final int VERSION = 10;
 
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
-  private final int version;
   private Map<String, String> renames = Map.of();
 
   /**
@@ -38,70 +40,22 @@ public final class State {
    */
   private final Set<Operation> dependencyCalls = new HashSet<>();
 
-  private State(@Nullable ByteArrayDataOutput out, ByteArrayDataInput in, int version) {
+  private State(@Nullable ByteArrayDataOutput out, ByteArrayDataInput in) {
     this.out = out;
     this.in = in;
-    this.version = version;
   }
 
   public static State writing(ByteArrayDataOutput out) {
-    return new State(out, ByteStreams.newDataInput(new byte[0]), VERSION);
+    return new State(out, ByteStreams.newDataInput(new byte[0]));
   }
 
-  public static State reading(ByteArrayDataInput in, int version) {
-    return new State(null, in, version);
+  public static State reading(ByteArrayDataInput in) {
+    return new State(null, in);
   }
 
   /** Replaces the names of services in the strings that are read from now on. */
   public void rename(Map<String, String> services) {
     renames = services;
-  }
-
-  /** Whether the state has symptoms, and the end and impact of findings. Version 1 does not. */
-  public boolean hasSymptoms() {
-    return version >= 2;
-  }
-
-  /** Whether the state has monitors other than operations, tails and a time zone (version 3+). */
-  public boolean hasMonitors() {
-    return version >= 3;
-  }
-
-  /** Whether the state has each service's {@link SamplingHistory} (version 4+). */
-  public boolean hasSamplingHistory() {
-    return version >= 4;
-  }
-
-  /** Whether the state has each operation's {@link GrossFailures} (version 5+). */
-  boolean hasGrossFailures() {
-    return version >= 5;
-  }
-
-  /** Whether the state has the onsets and pauses of anomalies, and gross surges (version 6+). */
-  public boolean hasOnsets() {
-    return version >= 6;
-  }
-
-  /** Whether the state has the {@link SparseRun} of errors and slow calls (version 7+). */
-  boolean hasSparseRuns() {
-    return version >= 7;
-  }
-
-  /** Whether the state has the causes of incidents, their evidence, and idle steps (version 8+). */
-  public boolean hasCauses() {
-    return version >= 8;
-  }
-
-  /**
-   * Whether the state has silent and lost locations, and the error logs of services (version 9+).
-   */
-  public boolean hasLostLocations() {
-    return version >= 9;
-  }
-
-  /** Whether findings have the number of calls since their start (version 10+). */
-  public boolean hasTotalCalls() {
-    return version >= 10;
   }
 
   public long of(long value) {

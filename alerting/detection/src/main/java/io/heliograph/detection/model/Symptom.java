@@ -271,15 +271,11 @@ public final class Symptom {
     window.addAll(state.all(window, () -> Observation.NONE, step -> step.transfer(state)));
     level = state.of(level);
     isRecovered = state.of(isRecovered);
-    if (state.hasOnsets()) {
-      quiet = quiet.transfer(state);
-      earlier = earlier.transfer(state);
-      latest = latest.transfer(state);
-      pausedUnixSeconds = state.of(pausedUnixSeconds);
-      resumedUnixSeconds = state.of(resumedUnixSeconds);
-    } else {
-      resumedUnixSeconds = startUnixSeconds;
-    }
+    quiet = quiet.transfer(state);
+    earlier = earlier.transfer(state);
+    latest = latest.transfer(state);
+    pausedUnixSeconds = state.of(pausedUnixSeconds);
+    resumedUnixSeconds = state.of(resumedUnixSeconds);
     return this;
   }
 

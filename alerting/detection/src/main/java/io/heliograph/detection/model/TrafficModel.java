@@ -320,7 +320,7 @@ final class TrafficModel extends WindowedModel {
     slowBaseline = state.of(slowBaseline);
     deviations = state.of(deviations);
     baselineNow = state.of(baselineNow);
-    tenantLevel = state.hasMonitors() ? state.of(tenantLevel) : 1;
+    tenantLevel = state.of(tenantLevel);
     for (int i = 0; i < Decay.SCALES; i++) {
       sum[i] = state.of(sum[i]);
       all[i] = state.of(all[i]);

@@ -29,7 +29,7 @@ class RenamedServiceTest {
       var _ = State.writing(out).of(Operation.Role.CALL.of(caller, "cart"));
     }
 
-    State state = State.reading(ByteStreams.newDataInput(out.toByteArray()), State.VERSION);
+    State state = State.reading(ByteStreams.newDataInput(out.toByteArray()));
     state.rename(Map.of("cart", service));
     CallGraph renamed = new CallGraph();
     renamed.transfer(state);

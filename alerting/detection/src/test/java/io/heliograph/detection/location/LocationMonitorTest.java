@@ -134,7 +134,7 @@ class LocationMonitorTest {
     run(40, _ -> {});
     run(8, FAILING_ZONE);
     LocationMonitor restored = new LocationMonitor();
-    restored.transfer(State.reading(ByteStreams.newDataInput(encoded(monitor)), State.VERSION));
+    restored.transfer(State.reading(ByteStreams.newDataInput(encoded(monitor))));
     assertThat(restored.anomalies()).isNotEmpty().isEqualTo(monitor.anomalies());
 
     Step next = step(FAILING_ZONE);

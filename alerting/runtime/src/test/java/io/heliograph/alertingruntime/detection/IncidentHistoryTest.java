@@ -161,26 +161,6 @@ class IncidentHistoryTest {
             "1930 resolved, lasted 27 min");
   }
 
-  /** Release 2aa342c wrote the file two minutes into a fault of the ledger. */
-  @Test
-  void stateOfARelease_continuesItsOpenIncident() throws Exception {
-    Path file = directory.resolve("s").resolve(TENANT + ".detector");
-    Files.createDirectories(file.getParent());
-    try (InputStream released = getClass().getResourceAsStream("/released-2aa342c.detector")) {
-      Files.copy(released, file);
-    }
-    now = DEPLOY + 120;
-    server.restart(true);
-
-    pass(60, new Phase("1.0", 8, 0.3, 0));
-    pass(360, HEALTHY);
-
-    Incident incident = stored().getIncident();
-    assertThat(incident.getStartUnixNano()).isEqualTo(DEPLOY * NANOS);
-    assertThat(incident.getEndUnixNano()).isEqualTo((DEPLOY + 180) * NANOS);
-    assertThat(incident.getClosedUnixNano()).isPositive();
-  }
-
   @Test
   void incidentStoredWithoutAnEnd_endedFiveMinutesBeforeItClosed() throws Exception {
     Incident released =

@@ -31,8 +31,8 @@ final class ScoredServices {
   }
 
   /**
-   * The name for a series. Peers, and the series of early releases, have no namespace. They get the
-   * plain name, unless a known service has no namespace either.
+   * The name for a series. A series without a namespace, such as that of a peer, gets the plain
+   * name, unless a known service has no namespace either.
    */
   String nameOf(ServiceId service) {
     String name = ids.inverse().get(service);
@@ -51,11 +51,11 @@ final class ScoredServices {
   /**
    * Takes the tenant's current names, and returns the new name for each outdated one.
    *
-   * @param modelled the names that have baselines. A release stored them without identities
+   * @param modelled the names that have baselines. Those without an identity get one
    */
   Map<String, String> update(ServiceNames names, List<String> modelled) {
     known = names;
-    // If a release has both shop/api and api for one service, it was training the longer one.
+    // If both shop/api and api name one service, the longer name has the newer baselines.
     modelled.stream()
         .filter(name -> !ids.containsKey(name))
         .sorted(Comparator.comparingInt(String::length).reversed())

@@ -26,13 +26,6 @@ public final class StateFile {
 
   private static final int MAGIC = 0x53444448;
   private static final int VERSION = 4;
-
-  /** The version without the identities of services. It is still read. */
-  private static final int VERSION_WITHOUT_IDENTITIES = 3;
-
-  /** The version without the changes of service versions. It is still read. */
-  private static final int VERSION_WITHOUT_CHANGES = 2;
-
   private static final int HEADER_BYTES = 16;
 
   private StateFile() {}
@@ -86,19 +79,16 @@ public final class StateFile {
   public static State read(Path file) throws IOException {
     ByteInput in = new ByteInput(Files.readAllBytes(file));
     require("magic", in.u32(), MAGIC);
-    int version = in.u32();
-    if (version != VERSION_WITHOUT_CHANGES && version != VERSION_WITHOUT_IDENTITIES) {
-      require("version", version, VERSION);
-    }
+    require("version", in.u32(), VERSION);
     require("length", in.u32(), in.array().length - HEADER_BYTES);
     int checksum = in.u32();
     require("checksum", Checksum.of(in.array(), HEADER_BYTES, in.remaining()), checksum);
     return new State(
         in.u64(),
-        EntryOperations.decode(in, version != VERSION_WITHOUT_CHANGES),
+        EntryOperations.decode(in),
         in.byteString(),
         in.byteString(),
-        version == VERSION ? ScoredServices.decode(in) : new ScoredServices());
+        ScoredServices.decode(in));
   }
 
   private static void require(String fieldName, int found, int expected) {

@@ -80,15 +80,12 @@ public final class EntryOperations {
     versions.encode(out);
   }
 
-  /**
-   * @param hasVersionChanges false for the earlier format, which lists only the known versions
-   */
-  public static EntryOperations decode(ByteInput in, boolean hasVersionChanges) {
+  public static EntryOperations decode(ByteInput in) {
     EntryOperations decoded = new EntryOperations();
     for (int remaining = in.count(); remaining > 0; remaining--) {
       decoded.servicesWithEntries.add(in.string());
     }
-    decoded.versions.decode(in, hasVersionChanges);
+    decoded.versions.decode(in);
     return decoded;
   }
 }

@@ -170,24 +170,19 @@ public final class ServiceVersions {
     });
   }
 
-  /**
-   * @param hasChanges false for the earlier format, which lists only the known versions
-   */
-  void decode(ByteInput in, boolean hasChanges) {
+  void decode(ByteInput in) {
     for (int remaining = in.count(); remaining > 0; remaining--) {
       String service = in.string();
       History history = history(service);
       for (int versions = in.count(); versions > 0; versions--) {
         history.known.add(in.string());
       }
-      if (hasChanges) {
         history.current = in.string();
         history.absentSteps = (int) in.varint();
         history.absentUnixSeconds = in.u64();
         for (int changes = in.count(); changes > 0; changes--) {
           history.changes.add(new VersionChange(in.u64(), service, in.string(), in.u8() != 0));
         }
-      }
     }
   }
 }
