@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.incidents.store.Incidents;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -23,7 +24,7 @@ public final class DocumentShapes implements DocumentFilter {
 
   /** By kind. Each changes a document in place, and returns whether it did. */
   private static final Map<String, Predicate<ObjectNode>> CONVERSIONS =
-      Map.of("credential", DocumentShapes::addTeams);
+      Map.of(Incidents.KIND, IncidentShapes::convert, "credential", DocumentShapes::addTeams);
 
   @Override
   public boolean appliesTo(DocumentKey key) {

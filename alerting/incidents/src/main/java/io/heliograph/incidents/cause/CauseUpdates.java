@@ -1,5 +1,7 @@
 package io.heliograph.incidents.cause;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_VERDICT;
+
 import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.text.CauseSentence;
 import io.heliograph.api.v1.GetIncidentResponse;
@@ -41,7 +43,7 @@ public final class CauseUpdates {
     String event = event(old, incident);
     return event.isEmpty()
         ? known.toBuilder().setIncident(incident).build()
-        : Incidents.with(known, incident, now, event, "");
+        : Incidents.with(known, incident, now, KIND_VERDICT, event, "");
   }
 
   /**
@@ -136,6 +138,7 @@ public final class CauseUpdates {
           known,
           withServices(incident.clearRootCauseLabel(), known.getIncident()),
           now,
+          KIND_VERDICT,
           "root cause label removed",
           principal);
     }
@@ -149,7 +152,7 @@ public final class CauseUpdates {
             .setPrincipal(principal)
             .setTimeUnixNano(UnixNanos.of(now)));
     String text = (rank == 1 ? "root cause confirmed: " : "root cause set to ") + service;
-    return Incidents.with(known, withServices(incident, known.getIncident()), now, text, principal);
+    return Incidents.with(known, withServices(incident, known.getIncident()), now, KIND_VERDICT, text, principal);
   }
 
   private static Incident withServices(Incident.Builder changed, Incident old) {

@@ -173,7 +173,7 @@ public final class IncidentOrigins {
     return IncidentOrigin.newBuilder().setKind(kind).setName(name).build();
   }
 
-  /** Whether the first of an incident's services is its cause. Earlier versions assumed that. */
+  /** Whether the first of an incident's services is its cause, as it is without an origin. */
   public static boolean isService(Incident incident) {
     return !incident.hasOrigin() || incident.getOrigin().getKind() == Kind.KIND_SERVICE;
   }

@@ -261,8 +261,7 @@ public final class Anomalies {
   }
 
   /**
-   * Closes the stored anomalies that this detector does not have, as after an upgrade that
-   * retrained it.
+   * Closes the stored anomalies that this detector does not have, as after it was retrained.
    *
    * @param known the detector's open anomalies
    */

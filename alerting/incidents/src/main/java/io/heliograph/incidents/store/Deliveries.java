@@ -1,5 +1,8 @@
 package io.heliograph.incidents.store;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_NOTIFICATION_FAILED;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_NOTIFIED;
+
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import io.heliograph.alerting.notification.Delivery;
@@ -20,9 +23,6 @@ import java.util.regex.Pattern;
  * events.
  */
 public final class Deliveries {
-  private static final Pattern EVENT =
-      Pattern.compile(
-          "(?s)(?:notified|failed to notify) ([^ :]+)(?: of an update| of the resolution)?(?:: .*)?");
 
   /** Leaves most of a history to the other events. */
   public static final int EVENTS_MAX = 60;
@@ -93,6 +93,8 @@ public final class Deliveries {
       IncidentEvent event =
           IncidentEvent.newBuilder()
               .setTimeUnixNano(unixNanos(delivery))
+              .setKind(delivery.error().isEmpty() ? KIND_NOTIFIED : KIND_NOTIFICATION_FAILED)
+              .setReceiver(delivery.receiver())
               .setText(text(delivery))
               .build();
       List<IncidentEvent> earlier =
@@ -132,11 +134,6 @@ public final class Deliveries {
 
   /** The name of the receiver, if the event is a delivery. */
   public static Optional<String> receiver(IncidentEvent event) {
-    Matcher matcher = EVENT.matcher(event.getText());
-    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
-  }
-
-  public static boolean hasFailed(IncidentEvent delivery) {
-    return delivery.getText().startsWith("failed");
+    return Optional.of(event.getReceiver()).filter(name -> !name.isEmpty());
   }
 }

@@ -245,10 +245,16 @@ public final class Incidents implements LimitSource {
 
   /** Returns the incident with one more event in its history. */
   public static GetIncidentResponse with(
-      GetIncidentResponse known, Incident incident, Instant at, String text, String principal) {
+      GetIncidentResponse known,
+      Incident incident,
+      Instant at,
+      IncidentEvent.Kind kind,
+      String text,
+      String principal) {
     IncidentEvent event =
         IncidentEvent.newBuilder()
             .setTimeUnixNano(UnixNanos.of(at))
+            .setKind(kind)
             .setText(text)
             .setPrincipal(principal)
             .build();

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
  * the part {@code a1}. A job that fails on that database adds the part {@code states}. A second
  * anomaly {@code b2} proves to have the same cause, and becomes the third part.
  *
- * <p>Releases up to 6fe9f85 stored one part per document, and no list. Their IDs tell which one it
- * is.
+ * <p>The content of a report is one part, and has no list. Its ID tells which part it is.
  */
 public final class Parts {
   /** The part with the findings of all lasting states and workloads. */

@@ -22,9 +22,9 @@ import java.util.function.UnaryOperator;
  * The changes that users have made to incidents: one document of the kind {@code incident-work} per
  * incident, with the same name. Thread-safe.
  *
- * <p>They are not in the incident's document, because a server of release 6fe9f85 drops the fields
- * that it does not know whenever it rewrites that. Nor do they move in a merge: readers combine the
- * documents, so a comment that is written during the merge is not lost.
+ * <p>They are not in the incident's document, which the leader rewrites every 30 s. Nor do they
+ * move in a merge: readers combine the documents, so a comment that is written during the merge is
+ * not lost.
  */
 public final class WorkDocuments {
   private static final int NOTES_MAX = 500;

@@ -80,16 +80,9 @@ final class Candidate {
             && (stored.getEnvironment().isEmpty() || environment.isEmpty()));
   }
 
-  /**
-   * A release listed only the service of a state. Its finding would look like news after the
-   * upgrade.
-   */
-  boolean hadBeforeUpgrade(Symptom symptom) {
-    long until =
-        stored.getPartsCount() == 0
-            ? stored.getUpdatedUnixNano()
-            : stored.getWithoutPartsUnixNano();
-    return affects(symptom.service()) && symptom.start() <= until;
+  /** Whether a state is already listed by its service alone. Its finding would look like news. */
+  boolean listsWithoutFinding(Symptom symptom) {
+    return affects(symptom.service()) && symptom.start() <= stored.getWithoutPartsUnixNano();
   }
 
   boolean blames(String service) {

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentChange;
+import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.api.v1.IncidentPart;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  */
 record Detachments(IncidentWriter writer) {
 
-  static boolean isRecorded(Incident incident, DetachedSymptom detached) {
+  private static boolean isRecorded(Incident incident, DetachedSymptom detached) {
     return incident.getDetachedList().stream()
         .anyMatch(one -> one.getIncidentId().equals(detached.getIncidentId()));
   }
@@ -70,14 +71,6 @@ record Detachments(IncidentWriter writer) {
       writer.edit(incident.getId(), old -> without(old, detached, now));
     }
     return objection;
-  }
-
-  /** Repeats a detachment. If the findings are not back, it only records it. */
-  void restore(Incident incident, IncidentChange change, long now) throws InterruptedException {
-    if (detach(incident, change, now).isPresent()) {
-      writer.edit(
-          incident.getId(), old -> old.toBuilder().addDetached(change.getDetached()).build());
-    }
   }
 
   private void detachAlert(Incident host, DetachedSymptom alert) throws InterruptedException {
@@ -140,6 +133,7 @@ record Detachments(IncidentWriter writer) {
             known,
             next.build(),
             Instant.EPOCH.plusNanos(now),
+            IncidentEvent.Kind.KIND_DETACHED,
             "detached from incident " + from.getId(),
             change.getPrincipal());
   }
@@ -209,13 +203,7 @@ record Detachments(IncidentWriter writer) {
     if (own.getDetachedCount() == 0) {
       revisions.put(
           id,
-          known ->
-              Revisions.of(
-                  UserDecisions.hasLostResolution(known)
-                      ? revived(known, reports.getLast(), Grouping.RESOLVE_DELAY)
-                      : known,
-                  id,
-                  reports));
+          known -> Revisions.of(known, id, reports));
       return revisions;
     }
     for (Incident incident : reachable(own).reversed()) {
@@ -240,7 +228,7 @@ record Detachments(IncidentWriter writer) {
               .map(part -> isLast || share.unixNanos() > part.getUpdatedUnixNano())
               .orElse(share.content().getFindingsCount() > 0);
       if (isNews) {
-        next = Revisions.of(revived(next, share, 0), known.getIncident().getId(), List.of(share));
+        next = Revisions.of(revived(next, share), known.getIncident().getId(), List.of(share));
       }
     }
     return next;
@@ -306,16 +294,16 @@ record Detachments(IncidentWriter writer) {
         report.deploys().stream().filter(one -> services.contains(one.getService())).toList());
   }
 
-  /** Opens a part again whose findings are reported as ongoing some time after it has closed. */
+  /** Opens a part again whose findings are reported as ongoing after it has closed. */
   private static GetIncidentResponse revived(
-      GetIncidentResponse known, Report report, long delayNanos) {
+      GetIncidentResponse known, Report report) {
     Incident old = known.getIncident();
     long closed =
         Parts.find(old, report.part())
             .map(IncidentPart::getClosedUnixNano)
             .orElse(old.getClosedUnixNano());
     if (closed == 0
-        || report.unixNanos() <= closed + delayNanos
+        || report.unixNanos() <= closed
         || report.content().getEndUnixNano() != 0
         || report.content().getClosedUnixNano() != 0) {
       return known;

@@ -138,7 +138,7 @@ public final class Grouping {
         || has(incident, symptom)
         || (report.canOpen()
             && (hasOutlasted(incident, report)
-                || !(isDetected(incident, symptom) || incident.hadBeforeUpgrade(symptom))));
+                || !(isDetected(incident, symptom) || incident.listsWithoutFinding(symptom))));
   }
 
   /**

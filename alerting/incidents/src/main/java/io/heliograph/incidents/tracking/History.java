@@ -1,5 +1,12 @@
 package io.heliograph.incidents.tracking;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_CLOSED;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_DEPLOY;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_RECOVERY;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_RESOLVED;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_SYMPTOM;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_VERDICT;
+
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
@@ -30,7 +37,7 @@ record History(Incident old, Incident next, Report report) {
     boolean isWide = next.getServicesCount() > SERVICES_WITH_EVENTS_MAX;
     List<IncidentEvent> events = new ArrayList<>(deploys(isWide));
     if (old.getId().isEmpty()) {
-      events.add(event("detected: " + worstSymptom()));
+      events.add(event(KIND_SYMPTOM, "detected: " + worstSymptom()));
     } else {
       events.addAll(isWide ? growth() : newSymptoms());
       events.addAll(escalations());
@@ -39,7 +46,7 @@ record History(Incident old, Incident next, Report report) {
     if (next.getClosedUnixNano() != 0) {
       long lasted =
           Math.min(IncidentStates.end(next), next.getClosedUnixNano()) - next.getStartUnixNano();
-      events.add(event("resolved, lasted " + FindingFormatter.duration(lasted)));
+      events.add(event(KIND_RESOLVED, "resolved, lasted " + FindingFormatter.duration(lasted)));
     }
     return events;
   }
@@ -57,6 +64,7 @@ record History(Incident old, Incident next, Report report) {
         .map(one ->
             event(
                 one.getTimeUnixNano(),
+                KIND_DEPLOY,
                 (one.getRollback() ? "%s rolled back to %s" : "%s %s deployed")
                     .formatted(one.getService(), one.getVersion())))
         .toList();
@@ -66,7 +74,7 @@ record History(Incident old, Incident next, Report report) {
   private List<IncidentEvent> growth() {
     int count = next.getServicesCount();
     return Integer.highestOneBit(count) > old.getServicesCount()
-        ? List.of(event("spread to " + count + " services"))
+        ? List.of(event(KIND_SYMPTOM, "spread to " + count + " services"))
         : List.of();
   }
 
@@ -75,7 +83,7 @@ record History(Incident old, Incident next, Report report) {
     if ((end == 0) == (old.getEndUnixNano() == 0)) {
       return List.of();
     }
-    return List.of(end == 0 ? event("anomalous again") : event(end, "all services recovered"));
+    return List.of(end == 0 ? event(KIND_SYMPTOM, "anomalous again") : event(end, KIND_RECOVERY, "all services recovered"));
   }
 
   /** New services, and new signals and jobs of known services. */
@@ -86,8 +94,8 @@ record History(Incident old, Incident next, Report report) {
     List<IncidentEvent> events = new ArrayList<>();
     for (IncidentFinding finding : next.getFindingsList()) {
       if (symptoms.add(symptom(next, finding))) {
-        String kind = services.add(finding.getService()) ? "also affected: " : "new symptom: ";
-        events.add(event(kind + FindingFormatter.withoutTimes(finding)));
+        String prefix = services.add(finding.getService()) ? "also affected: " : "new symptom: ";
+        events.add(event(KIND_SYMPTOM, prefix + FindingFormatter.withoutTimes(finding)));
       }
     }
     return events;
@@ -106,10 +114,10 @@ record History(Incident old, Incident next, Report report) {
         && !old.getOrigin().getName().contains(SliceDeletion.MASK)
         && !origin.isEmpty()
         && !origin.equals(IncidentOrigins.subject(IncidentOrigins.decided(old).getOrigin()))) {
-      events.add(event("the symptoms now point to " + origin));
+      events.add(event(KIND_VERDICT, "the symptoms now point to " + origin));
     }
     if (!next.getSeverity().equals(IncidentMessages.severity(old))) {
-      events.add(event("severity raised to " + next.getSeverity()));
+      events.add(event(KIND_SYMPTOM, "severity raised to " + next.getSeverity()));
     }
     return events;
   }
@@ -120,16 +128,16 @@ record History(Incident old, Incident next, Report report) {
       long before = endUnixNanos(old, service);
       long end = endUnixNanos(next, service);
       if (before == 0 && end != 0) {
-        events.add(event(end, FindingFormatter.service(service) + " recovered"));
+        events.add(event(end, KIND_RECOVERY, FindingFormatter.service(service) + " recovered"));
       } else if (before != 0 && end == 0) {
-        events.add(event(FindingFormatter.service(service) + " is anomalous again"));
+        events.add(event(KIND_SYMPTOM, FindingFormatter.service(service) + " is anomalous again"));
       }
     }
     return events;
   }
 
-  private IncidentEvent event(String text) {
-    return event(report.unixNanos(), text);
+  private IncidentEvent event(IncidentEvent.Kind kind, String text) {
+    return event(report.unixNanos(), kind, text);
   }
 
   /** When the last anomaly of a service ended; 0 if one lasts, or if it has none. */
@@ -143,10 +151,10 @@ record History(Incident old, Incident next, Report report) {
   }
 
   static boolean isResolutionBySources(IncidentEvent event) {
-    return event.getText().startsWith("resolved, ") || event.getText().startsWith("resolved: ");
+    return event.getKind() == KIND_RESOLVED || event.getKind() == KIND_CLOSED;
   }
 
-  static IncidentEvent event(long unixNanos, String text) {
-    return IncidentEvent.newBuilder().setTimeUnixNano(unixNanos).setText(text).build();
+  static IncidentEvent event(long unixNanos, IncidentEvent.Kind kind, String text) {
+    return IncidentEvent.newBuilder().setTimeUnixNano(unixNanos).setKind(kind).setText(text).build();
   }
 }

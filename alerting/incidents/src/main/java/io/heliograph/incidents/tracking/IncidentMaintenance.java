@@ -4,6 +4,7 @@ import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.time.UnixNanos;
@@ -146,13 +147,14 @@ public final class IncidentMaintenance {
         known,
         incident.build(),
         Instant.EPOCH.plusNanos(now),
+        IncidentEvent.Kind.KIND_LABEL,
         "confirmed as a problem",
         RULE_PRINCIPAL);
   }
 
   /**
-   * A release stored only names. They get their identities while their services are known, or a
-   * later namesake would inherit the incidents. Any write adds them.
+   * An incident that has only names gets their identities while its services are known, or a later
+   * namesake would inherit it. Any write adds them.
    */
   private void identify() throws InterruptedException {
     ServiceNames names = incidents.names(tenant);

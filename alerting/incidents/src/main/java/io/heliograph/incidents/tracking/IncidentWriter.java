@@ -1,10 +1,15 @@
 package io.heliograph.incidents.tracking;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_ALERT;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_CLOSED;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_MERGED;
+
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.incidents.cause.IncidentOrigins;
+import io.heliograph.incidents.store.Deliveries;
 import io.heliograph.incidents.store.Incidents;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -40,7 +45,7 @@ record IncidentWriter(String tenant, Incidents incidents) {
               next,
               next.getClosedUnixNano() == 0
                   ? List.of()
-                  : List.of(History.event(unixNanos, "resolved: no longer anomalous")));
+                  : List.of(History.event(unixNanos, KIND_CLOSED, "resolved: no longer anomalous")));
         });
   }
 
@@ -56,11 +61,11 @@ record IncidentWriter(String tenant, Incidents incidents) {
               old.toBuilder().setSummary(alert.getSummary()).setRule(alert.getRule());
           if (old.getId().isEmpty()) {
             next = alert.toBuilder();
-            events.add(History.event(alert.getStartUnixNano(), name + " fired"));
+            events.add(History.event(alert.getStartUnixNano(), KIND_ALERT, name + " fired"));
           }
           if (alert.getClosedUnixNano() != 0 && old.getClosedUnixNano() == 0) {
             next.setClosedUnixNano(alert.getClosedUnixNano());
-            events.add(History.event(alert.getClosedUnixNano(), name + " resolved"));
+            events.add(History.event(alert.getClosedUnixNano(), KIND_ALERT, name + " resolved"));
           }
           return Incidents.with(known, next.build(), events);
         });
@@ -127,7 +132,6 @@ record IncidentWriter(String tenant, Incidents incidents) {
     finishMerges();
   }
 
-  /** Also restores the merged IDs that a replica of 064b7a6 has dropped. */
   void finishMerges() throws InterruptedException {
     for (GetIncidentResponse merged : incidents.list(tenant).halfMerged()) {
       change(
@@ -194,14 +198,7 @@ record IncidentWriter(String tenant, Incidents incidents) {
     ids.addAll(merged.getMergedIdsList());
     Incident.Builder survivor =
         Revisions.adopting(old, merged).clearMergedIds().addAllMergedIds(ids);
-    // A repair must not repeat the history, or restore an acknowledgement that a user has
-    // withdrawn.
-    boolean isRepair =
-        known.getEventsList().stream()
-            .anyMatch(event -> event.getText().endsWith(mergeText(merged)));
-    return isRepair
-        ? Incidents.with(known, survivor.build(), List.of())
-        : Incidents.with(known, withUsersWork(survivor.build(), merged).build(), history(document));
+    return Incidents.with(known, withUsersWork(survivor.build(), merged).build(), history(document));
   }
 
   /**
@@ -238,6 +235,7 @@ record IncidentWriter(String tenant, Incidents incidents) {
             merged.getRootCauseLabel().getTimeUnixNano());
     Stream<IncidentEvent> ofUsers =
         document.getEventsList().stream()
+            .filter(event -> Deliveries.receiver(event).isEmpty())
             .filter(event ->
                 !event.getPrincipal().isEmpty()
                     || event.getText().startsWith(MERGED_EVENT)
@@ -246,12 +244,8 @@ record IncidentWriter(String tenant, Incidents incidents) {
                 event.toBuilder()
                     .setText(MERGED_EVENT + merged.getId() + ": " + event.getText())
                     .build());
-    return Stream.concat(
-            ofUsers, Stream.of(History.event(merged.getClosedUnixNano(), mergeText(merged))))
+    String text = MERGED_EVENT + merged.getId() + " has the same cause, and was merged into this one";
+    return Stream.concat(ofUsers, Stream.of(History.event(merged.getClosedUnixNano(), KIND_MERGED, text)))
         .toList();
-  }
-
-  private static String mergeText(Incident merged) {
-    return MERGED_EVENT + merged.getId() + " has the same cause, and was merged into this one";
   }
 }

@@ -116,9 +116,6 @@ final class Revisions {
 
   static Incident.Builder withParts(
       Incident.Builder next, List<IncidentPart> old, List<IncidentPart> changed) {
-    if (next.getPartsCount() == 0 && !old.isEmpty()) {
-      next.setWithoutPartsUnixNano(old.getFirst().getUpdatedUnixNano());
-    }
     Map<String, IncidentPart> byId = new LinkedHashMap<>();
     Stream.concat(old.stream(), changed.stream()).forEach(one -> byId.put(one.getId(), one));
     List<IncidentPart> parts = List.copyOf(byId.values());

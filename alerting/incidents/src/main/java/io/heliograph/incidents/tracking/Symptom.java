@@ -50,8 +50,8 @@ public record Symptom(
       JOB,
       PODS,
       /**
-       * An alert does not say. Nor does a state that a release has stored, or whose job's name was
-       * deleted.
+       * An alert does not say. Nor does a state whose finding has neither an operation nor a part,
+       * or whose job's name was deleted.
        */
       ANY
     }

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentAcknowledgement;
 import io.heliograph.api.v1.IncidentChange;
+import io.heliograph.api.v1.IncidentEvent.Kind;
 import io.heliograph.api.v1.IncidentWork;
 import io.heliograph.incidents.store.Incidents;
 import io.heliograph.incidents.store.WorkDocuments;
@@ -21,7 +22,6 @@ import java.util.Optional;
  * applies it and then marks it, and can fail in between, so each step can be repeated.
  */
 record UserDecisions(IncidentWriter writer, Detachments detachments) {
-  private static final String RESOLVED = "resolved by a user";
 
   void applyPending(long now) throws InterruptedException {
     WorkDocuments work = writer.incidents().work();
@@ -29,7 +29,6 @@ record UserDecisions(IncidentWriter writer, Detachments detachments) {
       String refusal = apply(writer.read(pending.incidentId()), pending.change(), now).orElse("");
       work.edit(writer.tenant(), pending, "", one -> one.clearPending().setRefusal(refusal));
     }
-    restoreDetachments(now);
   }
 
   /** Returns the reason if the change is refused. */
@@ -62,7 +61,7 @@ record UserDecisions(IncidentWriter writer, Detachments detachments) {
         return detachments.detach(incident, change, now);
       }
       default -> {
-        return Optional.of("the leader does not know this change; upgrade it");
+        return Optional.of("the kind of the change is unknown");
       }
     }
     return Optional.empty();
@@ -73,7 +72,8 @@ record UserDecisions(IncidentWriter writer, Detachments detachments) {
     return with(
         known,
         known.getIncident().toBuilder().clearReopening().setResolution(decision),
-        RESOLVED,
+        Kind.KIND_RESOLVED_BY_USER,
+        "resolved by a user",
         decision);
   }
 
@@ -83,7 +83,7 @@ record UserDecisions(IncidentWriter writer, Detachments detachments) {
     if (Grouping.staysOpenForUser(known.getIncident())) {
       next.setReopening(decision);
     }
-    return with(known, next, "reopened by a user", decision);
+    return with(known, next, Kind.KIND_REOPENED_BY_USER, "reopened by a user", decision);
   }
 
   /** Reopens an incident, unless a user has changed it since it was read. */
@@ -101,31 +101,20 @@ record UserDecisions(IncidentWriter writer, Detachments detachments) {
     return Incidents.with(
         known,
         next.clearResolution().clearAcknowledgement().build(),
-        List.of(History.event(now, "reopened: the fault continues")));
-  }
-
-  /**
-   * Whether a user has resolved an incident, and a server of release 6fe9f85 has dropped the
-   * resolution and the parts since. It keeps the history.
-   */
-  static boolean hasLostResolution(GetIncidentResponse known) {
-    Incident incident = known.getIncident();
-    return incident.getPartsCount() == 0
-        && known.getEventsList().stream()
-            .anyMatch(one ->
-                one.getTimeUnixNano() == incident.getClosedUnixNano()
-                    && one.getText().equals(RESOLVED));
+        List.of(History.event(now, Kind.KIND_REOPENED, "reopened: the fault continues")));
   }
 
   private static GetIncidentResponse with(
       GetIncidentResponse known,
       Incident.Builder next,
+      Kind kind,
       String text,
       IncidentAcknowledgement decision) {
     return Incidents.with(
         known,
         next.build(),
         Instant.EPOCH.plusNanos(decision.getTimeUnixNano()),
+        kind,
         text,
         decision.getPrincipal());
   }
@@ -156,30 +145,5 @@ record UserDecisions(IncidentWriter writer, Detachments detachments) {
                 .setAttachedTo(survivor.getId())
                 .build());
     return Optional.empty();
-  }
-
-  /** A leader of release 6fe9f85 drops the detachments of an incident that it rewrites. */
-  private void restoreDetachments(long now) throws InterruptedException {
-    Map<String, IncidentWork> work = writer.incidents().work().all(writer.tenant());
-    for (Incident incident :
-        writer
-            .incidents()
-            .open(writer.tenant())
-            .filter(one -> work.containsKey(one.getId()))
-            .toList()) {
-      List<IncidentChange> changes =
-          writer.incidents().work().of(writer.tenant(), incident.getId());
-      for (int i = 0; i < changes.size(); i++) {
-        IncidentChange change = changes.get(i);
-        DetachedSymptom detached = change.getDetached();
-        if (change.hasDetached()
-            && change.getRefusal().isEmpty()
-            && !Detachments.isRecorded(incident, detached)
-            && changes.subList(i, changes.size()).stream()
-                .noneMatch(later -> later.getMergedId().equals(detached.getIncidentId()))) {
-          detachments.restore(writer.read(incident.getId()), change, now);
-        }
-      }
-    }
   }
 }

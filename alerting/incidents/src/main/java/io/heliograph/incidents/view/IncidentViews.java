@@ -159,8 +159,10 @@ public final class IncidentViews {
   /** They are not stored in the incident, because its readers may not see all alerts. */
   private static GetIncidentResponse withEventsOfAlerts(
       GetIncidentResponse known, Incident incident) {
-    List<IncidentEvent> events = new ArrayList<>(known.getEventsList());
-    events.removeIf(event -> Deliveries.receiver(event).isPresent());
+    List<IncidentEvent> events = new ArrayList<>();
+    known.getEventsList().stream()
+        .filter(event -> Deliveries.receiver(event).isEmpty())
+        .forEach(event -> events.add(event.toBuilder().clearKind().build()));
     for (AttachedAlert alert : Iterables.limit(incident.getAlertsList(), ALERTS_WITH_EVENTS_MAX)) {
       String name = alert.getRule().getName();
       events.add(

@@ -1,5 +1,9 @@
 package io.heliograph.incidents.view;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_ACKNOWLEDGED;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_ACKNOWLEDGEMENT_WITHDRAWN;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_LABEL;
+
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
@@ -58,7 +62,7 @@ public record UserChanges(Incidents incidents) {
       return known;
     }
     incident.getAcknowledgementBuilder().setPrincipal(principal).setTimeUnixNano(UnixNanos.of(now));
-    return Incidents.with(known, incident.build(), now, "acknowledged", principal);
+    return Incidents.with(known, incident.build(), now, KIND_ACKNOWLEDGED, "acknowledged", principal);
   }
 
   /**
@@ -72,6 +76,7 @@ public record UserChanges(Incidents incidents) {
           known,
           incident.clearLabel().build(),
           now,
+          KIND_LABEL,
           "feedback label removed",
           label.getPrincipal());
     }
@@ -80,7 +85,7 @@ public record UserChanges(Incidents incidents) {
         label.getVerdict().name().replaceFirst("^VERDICT_", "").toLowerCase(Locale.ROOT);
     String reason = label.getReason().isEmpty() ? "" : ": " + label.getReason();
     return Incidents.with(
-        known, incident.build(), now, "labelled as " + verdict + reason, label.getPrincipal());
+        known, incident.build(), now, KIND_LABEL, "labelled as " + verdict + reason, label.getPrincipal());
   }
 
   /** Removes the acknowledgement of any user. */
@@ -90,6 +95,6 @@ public record UserChanges(Incidents incidents) {
       return known;
     }
     Incident incident = known.getIncident().toBuilder().clearAcknowledgement().build();
-    return Incidents.with(known, incident, now, "acknowledgement withdrawn", principal);
+    return Incidents.with(known, incident, now, KIND_ACKNOWLEDGEMENT_WITHDRAWN, "acknowledgement withdrawn", principal);
   }
 }

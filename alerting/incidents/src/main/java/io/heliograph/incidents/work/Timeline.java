@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds the timeline of an incident for one caller. The UI, the command line, MCP and the export
@@ -38,6 +40,9 @@ final class Timeline {
   private static final int SEPARATE_ALERTS_MAX = 3;
 
   private static final int SYMPTOMS_MAX = 20;
+
+  /** Begins an event that was copied from a merged incident, which a scope may not include. */
+  private static final Pattern COPIED = Pattern.compile("^(?:incident [\\w.-]+: )+");
 
   /** The order of entries with one time. A deploy precedes its symptom, and that its message. */
   private static final Comparator<TimelineEntry.Builder> ORDER =
@@ -89,8 +94,38 @@ final class Timeline {
   }
 
   private static TimelineEntry.Builder entry(IncidentEvent event) {
-    return entry(event.getTimeUnixNano(), StoredEvents.kind(event), event.getText())
+    return entry(event.getTimeUnixNano(), kind(event), event.getText())
         .setPrincipal(event.getPrincipal());
+  }
+
+  private static Kind kind(IncidentEvent event) {
+    return switch (event.getKind()) {
+      case KIND_DEPLOY -> Kind.KIND_DEPLOY;
+      case KIND_SYMPTOM -> Kind.KIND_SYMPTOM;
+      case KIND_ALERT -> Kind.KIND_ALERT;
+      case KIND_VERDICT -> Kind.KIND_VERDICT;
+      case KIND_NOTIFIED, KIND_NOTIFICATION_FAILED -> Kind.KIND_NOTIFICATION;
+      case KIND_ACKNOWLEDGED, KIND_ACKNOWLEDGEMENT_WITHDRAWN -> Kind.KIND_ACKNOWLEDGEMENT;
+      case KIND_RECOVERY -> Kind.KIND_RECOVERY;
+      case KIND_RESOLVED, KIND_CLOSED, KIND_RESOLVED_BY_USER -> Kind.KIND_RESOLVED;
+      case KIND_REOPENED, KIND_REOPENED_BY_USER -> Kind.KIND_REOPENED;
+      case KIND_MERGED -> Kind.KIND_MERGED;
+      case KIND_DETACHED -> Kind.KIND_DETACHED;
+      case KIND_LABEL, KIND_UNSPECIFIED, UNRECOGNIZED -> Kind.KIND_UNSPECIFIED;
+    };
+  }
+
+  private static boolean namesNoService(IncidentEvent event) {
+    return switch (event.getKind()) {
+      case KIND_ACKNOWLEDGED, KIND_ACKNOWLEDGEMENT_WITHDRAWN, KIND_RESOLVED, KIND_REOPENED -> true;
+      default -> false;
+    };
+  }
+
+  /** Whether the event only repeats a change in the document of users' work. */
+  private static boolean repeatsChange(IncidentEvent event) {
+    return event.getKind() == IncidentEvent.Kind.KIND_RESOLVED_BY_USER
+        || event.getKind() == IncidentEvent.Kind.KIND_REOPENED_BY_USER;
   }
 
   private void addHistory() {
@@ -102,7 +137,7 @@ final class Timeline {
       TimelineEntry.Builder entry = entry(event);
       if (entry.getKind() != Kind.KIND_DEPLOY
           && entry.getKind() != Kind.KIND_NOTIFICATION
-          && !StoredEvents.repeatsChange(event)
+          && !repeatsChange(event)
           && mergedByUsers.stream().noneMatch(event.getText()::startsWith)) {
         entries.add(entry);
       }
@@ -150,8 +185,8 @@ final class Timeline {
               : entry(measuredEnd(), Kind.KIND_RECOVERY, "recovered"));
     }
     dossier.stored().getEventsList().stream()
-        .filter(StoredEvents::isForAnyScope)
-        .forEach(one -> entries.add(entry(one).setText(StoredEvents.original(one))));
+        .filter(Timeline::namesNoService)
+        .forEach(one -> entries.add(entry(one).setText(COPIED.matcher(one.getText()).replaceFirst(""))));
   }
 
   private record AlertGroup(String rule, String verb, long minute) {}
@@ -175,8 +210,7 @@ final class Timeline {
       }
       // It may have been acknowledged while it was an incident by itself.
       document.getEventsList().stream()
-          .filter(one -> one.getText().startsWith("acknowledge"))
-          .filter(StoredEvents::isForAnyScope)
+          .filter(one -> kind(one) == Kind.KIND_ACKNOWLEDGEMENT)
           .forEach(one -> entries.add(entry(one)));
     }
     groups.forEach((group, alerts) -> {
@@ -218,7 +252,7 @@ final class Timeline {
                     new Message(event.getText(), rule, isAttached ? time / MINUTE : time))) {
               entries.add(
                   entry(time, Kind.KIND_NOTIFICATION, event.getText() + rule)
-                      .setFailed(Deliveries.hasFailed(event)));
+                      .setFailed(event.getKind() == IncidentEvent.Kind.KIND_NOTIFICATION_FAILED));
             }
           }
         });
@@ -288,12 +322,13 @@ final class Timeline {
     if (!incident.hasRule() && !wasDetached && start != 0 && detected >= start) {
       times.setDetectNanos(detected - start);
     }
-    entries.stream()
-        .filter(one -> one.getKind() == Kind.KIND_ACKNOWLEDGEMENT)
-        .filter(one -> one.getText().endsWith("acknowledged"))
-        .findFirst()
-        .filter(first -> first.getTimeUnixNano() >= detected)
-        .ifPresent(first -> times.setAcknowledgeNanos(first.getTimeUnixNano() - detected));
+    Stream.concat(Stream.of(dossier.stored()), dossier.alerts().stream())
+        .flatMap(one -> one.getEventsList().stream())
+        .filter(one -> one.getKind() == IncidentEvent.Kind.KIND_ACKNOWLEDGED)
+        .map(IncidentEvent::getTimeUnixNano)
+        .min(Comparator.naturalOrder())
+        .filter(first -> first >= detected)
+        .ifPresent(first -> times.setAcknowledgeNanos(first - detected));
     if (start != 0 && measuredEnd() >= start) {
       times.setRecoverNanos(measuredEnd() - start);
     }

@@ -1,5 +1,6 @@
 package io.heliograph.incidents.cause;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_SYMPTOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
@@ -127,7 +128,7 @@ class IncidentCausesTest {
         .setStartUnixNano(UnixNanos.of(START.minusSeconds(40)))
         .setOpenedUnixNano(UnixNanos.of(START));
     incidents.change(
-        TENANT, id, "", known -> Incidents.with(known, incident.build(), START, "opened", ""));
+        TENANT, id, "", known -> Incidents.with(known, incident.build(), START, KIND_SYMPTOM, "opened", ""));
   }
 
   private void detect(String id) throws InterruptedException {

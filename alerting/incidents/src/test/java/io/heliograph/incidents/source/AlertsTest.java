@@ -1,5 +1,6 @@
 package io.heliograph.incidents.source;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_SYMPTOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
@@ -178,7 +179,7 @@ class AlertsTest {
               .addFindings(IncidentFinding.newBuilder().setService(service))
               .build();
       incidents.change(
-          TENANT, found.getId(), "", known -> Incidents.with(known, found, START, "noticed", ""));
+          TENANT, found.getId(), "", known -> Incidents.with(known, found, START, KIND_SYMPTOM, "noticed", ""));
     }
     fired(rule("ledger"), START);
     rules.reconcile();

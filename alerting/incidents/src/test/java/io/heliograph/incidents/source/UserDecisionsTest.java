@@ -122,27 +122,6 @@ class UserDecisionsTest {
     return requireNonNull(cluster.notified.get(id)).getClosedUnixNano() == 0;
   }
 
-  /** Drops what a server of release 6fe9f85 does not know. */
-  private void rewriteAsRelease(String id) throws InterruptedException {
-    var _ =
-        cluster
-            .leader()
-            .incidents
-            .change(
-                TENANT,
-                id,
-                "",
-                known -> {
-                  GetIncidentResponse.Builder next = known.toBuilder();
-                  Incident.Builder incident = next.getIncidentBuilder();
-                  Incident.getDescriptor().getFields().stream()
-                      .filter(field -> field.getNumber() >= 70)
-                      .forEach(incident::clearField);
-                  incident.getFindingsBuilderList().forEach(finding -> finding.clearPart());
-                  return next.build();
-                });
-  }
-
   @Test
   void faultThatOutlastsAResolution_reopensAndNotifies_withItsAlerts() throws Exception {
     fail("ledger");
@@ -306,24 +285,6 @@ class UserDecisionsTest {
     states.clear();
     pass(6);
     assertThat(open()).isEmpty();
-  }
-
-  @Test
-  void leaderOfTheRelease_losesNeitherADetachmentNorALastingFault() throws Exception {
-    fail("ledger", "search");
-    pass(1);
-    decide("a", Cluster.detach("search", "d"));
-
-    rewriteAsRelease("a");
-    pass(2);
-    assertThat(find("a").getServicesList()).containsExactly("ledger");
-    assertThat(open()).containsExactlyInAnyOrder("a", "d");
-
-    decide("a", Cluster.change(Kind.KIND_RESOLVED));
-    rewriteAsRelease("a");
-    pass(6);
-    assertThat(open()).contains("a");
-    assertThat(firesAtReceivers("a")).isTrue();
   }
 
   @Test

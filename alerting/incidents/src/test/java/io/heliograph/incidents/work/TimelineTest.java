@@ -1,5 +1,8 @@
 package io.heliograph.incidents.work;
 
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_ACKNOWLEDGED;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_DEPLOY;
+import static io.heliograph.api.v1.IncidentEvent.Kind.KIND_NOTIFIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.DetectedSignal;
@@ -7,6 +10,7 @@ import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.GetIncidentTimelineResponse;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.api.v1.ResponseTimes;
 import io.heliograph.api.v1.TimelineEntry;
@@ -49,8 +53,8 @@ class TimelineTest {
     return timeline().getEntriesList().stream().map(TimelineEntry::getText).toList();
   }
 
-  private void event(int minute, String text) {
-    stored.addEventsBuilder().setTimeUnixNano(minute * MINUTE).setText(text);
+  private void event(int minute, IncidentEvent.Kind kind, String text) {
+    stored.addEventsBuilder().setTimeUnixNano(minute * MINUTE).setKind(kind).setText(text);
   }
 
   private void deploy(String service, String version, int minute) {
@@ -60,7 +64,7 @@ class TimelineTest {
         .setSignal(DetectedSignal.DETECTED_SIGNAL_ERRORS)
         .setVersion(version)
         .setVersionStartUnixNano(minute * MINUTE);
-    event(minute, service + " " + version + " deployed");
+    event(minute, KIND_DEPLOY, service + " " + version + " deployed");
   }
 
   @Test
@@ -68,8 +72,8 @@ class TimelineTest {
     incident.getOriginBuilder().setKind(IncidentOrigin.Kind.KIND_SERVICE).setName("ledger");
     deploy("ledger", "4.2", 99);
     deploy("shop", "7", 99);
-    event(105, "shop rolled back to 6");
-    event(110, "ledger rolled back to 4.1");
+    event(105, KIND_DEPLOY, "shop rolled back to 6");
+    event(110, KIND_DEPLOY, "ledger rolled back to 4.1");
 
     assertThat(texts()).containsExactly("ledger 4.2 deployed", "ledger rolled back to 4.1");
   }
@@ -101,23 +105,19 @@ class TimelineTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          detected: ledger: errors 4 %              | KIND_SYMPTOM
-          likely root cause: db; it was ledger      | KIND_VERDICT
-          incident b: acknowledged                  | KIND_ACKNOWLEDGEMENT
-          labelled as noise: it has recovered       | KIND_UNSPECIFIED
-          ledger recovered                          | KIND_RECOVERY
-          resolved, lasted 5 min                    | KIND_RESOLVED
-          reopened: the fault continues             | KIND_REOPENED
-          failed to notify pager: status 500        | KIND_NOTIFICATION
-          """)
-  void storedEvent_getsItsKind(String text, Kind kind) {
-    event(102, text);
+  @CsvSource({
+    "KIND_SYMPTOM, KIND_SYMPTOM",
+    "KIND_VERDICT, KIND_VERDICT",
+    "KIND_ACKNOWLEDGEMENT_WITHDRAWN, KIND_ACKNOWLEDGEMENT",
+    "KIND_LABEL, KIND_UNSPECIFIED",
+    "KIND_RECOVERY, KIND_RECOVERY",
+    "KIND_CLOSED, KIND_RESOLVED",
+    "KIND_REOPENED, KIND_REOPENED"
+  })
+  void entry_getsItsKindFromTheStoredOne_andNotFromTheText(IncidentEvent.Kind stored, Kind shown) {
+    event(102, stored, "notified pager");
 
-    assertThat(timeline().getEntriesList()).map(TimelineEntry::getKind).containsExactly(kind);
+    assertThat(timeline().getEntriesList()).map(TimelineEntry::getKind).containsExactly(shown);
   }
 
   @Test
@@ -132,7 +132,7 @@ class TimelineTest {
           .setOpenedUnixNano(time)
           .getRuleBuilder()
           .setName("Slow");
-      alert.addEventsBuilder().setTimeUnixNano(time + 1).setText("notified pager");
+      alert.addEventsBuilder().setTimeUnixNano(time + 1).setKind(KIND_NOTIFIED).setReceiver("pager").setText("notified pager");
       alerts.add(alert.build());
     }
 
@@ -146,8 +146,8 @@ class TimelineTest {
     assertThat(timeline().getTimes())
         .isEqualTo(ResponseTimes.newBuilder().setDetectNanos(MINUTE).build());
 
-    event(104, "acknowledged");
-    event(109, "acknowledged");
+    event(104, KIND_ACKNOWLEDGED, "acknowledged");
+    event(109, KIND_ACKNOWLEDGED, "acknowledged");
     incident.setEndUnixNano(120 * MINUTE);
 
     assertThat(timeline().getTimes().getAcknowledgeNanos()).isEqualTo(3 * MINUTE);

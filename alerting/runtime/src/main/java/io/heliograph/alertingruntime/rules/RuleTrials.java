@@ -11,6 +11,7 @@ import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.SilenceMatch;
 import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.RuleExpression;
+import io.heliograph.alerting.rulefile.FileObjects;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.analysis.slo.objective.Objective;
@@ -122,7 +123,7 @@ public final class RuleTrials implements AlertTester {
         var _ = AlertDocuments.rule(json);
       }
       case AlertDocuments.RULE_FILE -> {
-        return RuleFileFilter.accept(json);
+        return onlyRules(json);
       }
       case AlertDocuments.SLO -> {
         var _ = Objective.of(AlertDocuments.slo(json));
@@ -220,5 +221,25 @@ public final class RuleTrials implements AlertTester {
     } catch (IllegalArgumentException e) {
       throw ApiErrors.invalid("receiver", String.valueOf(e.getMessage()));
     }
+  }
+
+  /**
+   * Validates a client's rule file, and returns the JSON for the ingest log. That has no other
+   * objects of a manifest, such as Kubernetes Secrets, because every viewer can read it.
+   *
+   * @throws IllegalArgumentException if it is invalid, empty or only partly understood
+   */
+  static String onlyRules(String json) {
+    String text = AlertDocuments.ruleFile(json).getText();
+    var _ = UserRule.ofFile(AlertDocuments.RULE_FILE, text, Duration.ofMinutes(1));
+    FileObjects objects = new FileObjects(text);
+    objects.requireIdentified();
+    if (objects.kindsWithoutRules().isEmpty()) {
+      return json;
+    }
+    String rules = AlertDocuments.withText(json, objects.rulesText());
+    // Reformatted rules may exceed the size limit.
+    var _ = AlertDocuments.ruleFile(rules);
+    return rules;
   }
 }

@@ -30,7 +30,7 @@ final class SecretBindings implements DocumentChanges {
 
   /*
    * A binding is written lazily, before the next change to a receiver or a secret. Until then the
-   * saved receivers are the binding. This also covers data from releases that had no bindings.
+   * saved receivers are the binding.
    */
 
   private static final String REMEDY =

@@ -1,4 +1,4 @@
-package io.heliograph.alertingruntime.rules;
+package io.heliograph.upgrade.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RuleFileFilterTest {
+class ManifestSecretsTest {
 
   private static final DocumentKey KEY = new DocumentKey("rule-file", "shop", "");
   private static final String RULES = "groups:\n- name: g\n";
@@ -48,7 +48,7 @@ class RuleFileFilterTest {
     }
 
     DocumentStore.open(
-            directory, () -> 0, DiskSpace.UNLIMITED, new RuleFileFilter(), _ -> DocumentFilter.NONE)
+            directory, () -> 0, DiskSpace.UNLIMITED, new ManifestSecrets(), _ -> DocumentFilter.NONE)
         .close();
 
     try (DocumentStore unfiltered = DocumentStore.open(directory, () -> 0)) {
@@ -59,14 +59,13 @@ class RuleFileFilterTest {
   }
 
   @Test
-  void changes_areCleanedBeforeTheLog_andWhenAReleaseHasLoggedThem(@TempDir Path directory) {
-    assertThat(RuleFileFilter.accept(MIXED)).isEqualTo(CLEAN);
+  void changes_areCleaned_whenAReleaseHasLoggedThem(@TempDir Path directory) {
     try (DocumentStore store =
         DocumentStore.open(
             directory,
             () -> 0,
             DiskSpace.UNLIMITED,
-            new RuleFileFilter(),
+            new ManifestSecrets(),
             _ -> DocumentFilter.NONE)) {
       change(store, 0, MIXED);
       assertThat(history(store)).containsExactly(CLEAN);
