@@ -22,18 +22,14 @@ import java.util.stream.Stream;
 public final class CredentialJson {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int VERSION = 1;
-
-  /** Releases without teams ignore this version, so they reject the credential. */
-  private static final int VERSION_WITH_TEAMS = 2;
+  private static final int VERSION = 2;
 
   private CredentialJson() {}
 
   public static String write(Credential credential) {
-    List<Membership> memberships = credential.identity().memberships();
     ObjectNode json =
         JSON.createObjectNode()
-            .put("version", memberships.isEmpty() ? VERSION : VERSION_WITH_TEAMS)
+            .put("version", VERSION)
             .put("kind", credential.kind().name())
             .put("principal", credential.identity().principal())
             .put("sha256", credential.hash())
@@ -46,8 +42,9 @@ public final class CredentialJson {
       putRights(written, grant.rights());
       grant.tenants().stream().sorted().forEach(written.putArray("tenants")::add);
     }
-    for (Membership membership : memberships) {
-      ObjectNode written = json.withArrayProperty("teams").addObject();
+    ArrayNode teams = json.putArray("teams");
+    for (Membership membership : credential.identity().memberships()) {
+      ObjectNode written = teams.addObject();
       written
           .put("tenant", membership.tenant())
           .put("team", membership.team())
@@ -72,10 +69,9 @@ public final class CredentialJson {
   public static Credential read(String id, String text) {
     try {
       JsonNode json = JSON.readTree(text);
-      int version = json.required("version").asInt();
-      if (version != VERSION && version != VERSION_WITH_TEAMS) {
+      if (json.required("version").asInt() != VERSION) {
         throw new IllegalArgumentException(
-            "version: " + json.get("version") + " (expected: 1 or 2)");
+            "version: " + json.get("version") + " (expected: " + VERSION + ")");
       }
       return new Credential(
           Credential.Kind.valueOf(json.required("kind").asText()),
@@ -83,9 +79,7 @@ public final class CredentialJson {
               json.required("principal").asText(),
               id,
               list(json, "grants").map(CredentialJson::grant).toList(),
-              version == VERSION
-                  ? List.of()
-                  : list(json, "teams").map(CredentialJson::membership).toList(),
+              list(json, "teams").map(CredentialJson::membership).toList(),
               Optional.ofNullable(json.get("end")).map(end -> Instant.parse(end.asText()))),
           json.required("sha256").asText(),
           Instant.parse(json.required("created").asText()),

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * that both name a token {@code ci} must not share one. Their principals are <i>qualified</i>:
  * {@code shop/token:ci} and {@code risk/token:ci}. Thread-safe.
  *
- * <p>Releases gave all tokens the <i>plain</i> principal {@code token:ci}. Such a token keeps it,
+ * <p>A stored token can have the <i>plain</i> principal {@code token:ci} and teams. It keeps that,
  * and so keeps its documents, unless a namesake of other teams could have written them. For
  * example, if {@code shop} may write and {@code risk} only read, {@code shop} keeps it. If both may
  * write, the author is unknown: both are qualified, and only administrators see the documents.

@@ -38,6 +38,6 @@ class CredentialJsonTest {
     assertThat(CredentialJson.read("id", json)).isEqualTo(session);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CredentialJson.read("id", json.replace(":2,", ":3,")))
-        .withMessage("version: 3 (expected: 1 or 2)");
+        .withMessage("version: 3 (expected: 2)");
   }
 }

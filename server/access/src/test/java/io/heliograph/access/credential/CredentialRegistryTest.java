@@ -109,11 +109,11 @@ class CredentialRegistryTest {
   }
 
   @Test
-  void stored_form_of_version_1_is_read_and_no_other() {
+  void stored_form_of_version_2_is_read_and_no_other() {
     String json =
         """
-        {"version":1,"kind":"TOKEN","principal":"token:ci","sha256":"00","created":"2026-01-01T00:00:00Z",
-         "origin":"token:admin","grants":[{"rights":["INGEST","READ"],"tenants":["a","b"]}]}\
+        {"version":2,"kind":"TOKEN","principal":"token:ci","sha256":"00","created":"2026-01-01T00:00:00Z",
+         "origin":"token:admin","grants":[{"rights":["INGEST","READ"],"tenants":["a","b"]}],"teams":[]}\
         """;
 
     assertThat(CredentialJson.read("id", json))
@@ -126,7 +126,8 @@ class CredentialRegistryTest {
                 "token:admin"));
     for (String other :
         List.of(
-            json.replace(":1,", ":2,"),
+            json.replace(":2,", ":1,"),
+            json.replace(",\"teams\":[]", ""),
             json.replace("[\"a\",\"b\"]", "\"a\""),
             json.substring(0, 40),
             "{}")) {

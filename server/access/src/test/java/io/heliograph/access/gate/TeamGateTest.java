@@ -94,7 +94,7 @@ class TeamGateTest {
   }
 
   @Test
-  void stored_credential_grants_nothing_on_a_release_without_teams() throws Exception {
+  void stored_credential_has_no_grant_besides_its_teams() throws Exception {
     var _ = logIn();
     assertThat(CredentialJson.write(store.all().findFirst().orElseThrow()))
         .contains("\"version\":2", "\"grants\":[]");
