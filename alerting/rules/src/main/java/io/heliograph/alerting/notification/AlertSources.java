@@ -13,8 +13,6 @@ final class AlertSources {
 
   private final Map<String, AlertSource> byKey = new LinkedHashMap<>();
   private long now;
-  private long epoch;
-  private long epochStartedAt;
 
   /** Replaces a source. Its time advances the clock, unless its evaluation lags. */
   void put(AlertSource source) {
@@ -42,18 +40,5 @@ final class AlertSources {
   /** The time for all decisions about these sources, in unix milliseconds. */
   long now() {
     return now;
-  }
-
-  /** Notes the epoch in which this server sends; 0 while it does not. */
-  void observeEpoch(long current) {
-    if (current != 0 && current != epoch) {
-      epoch = current;
-      epochStartedAt = now;
-    }
-  }
-
-  /** When the latest epoch was first observed, in unix milliseconds. */
-  long epochStartedAt() {
-    return epochStartedAt;
   }
 }

@@ -123,7 +123,6 @@ final class NotificationDispatcher {
 
   private void ifSending(Consumer<Subscription> action) {
     long epoch = tenant.receipts().epoch();
-    sources.observeEpoch(epoch);
     Receipts.Role role = tenant.receipts().role();
     for (Subscription each : subscriptions.values()) {
       if (each.lead(epoch, role)) {

@@ -172,16 +172,12 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
   }
 
   private void compare(AlertSource source, String fingerprint) {
-    boolean needsOldLabels =
-        source.isIncident() && policy.destination() instanceof Destination.Alertmanager;
     Optional<NotificationLog.AlertStatus> compared =
         source.incident() == null
             ? log(source).compare(source, fingerprint, policy, role, sources.now())
             : new IncidentComparison(source.incident(), policy, this, sources.now())
                 .compare(source, role);
     compared
-        .map(status ->
-            needsOldLabels ? ReleasedIncidents.continued(status, sources.epochStartedAt()) : status)
         .ifPresentOrElse(
             status -> groups.put(source, fingerprint, status),
             () -> groups.remove(source.key(), fingerprint));

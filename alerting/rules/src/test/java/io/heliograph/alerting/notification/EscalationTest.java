@@ -91,25 +91,6 @@ class EscalationTest {
   }
 
   @Test
-  void incidentThatAReleaseSentToAnAlertmanager_keepsItsOldAlertUntilItCloses() throws Exception {
-    TrackingReceiver alertmanager = server.receiver("r", ReceiverType.ALERTMANAGER);
-    server.receipts.epoch = 0; // A server of the release leads, and writes no receipt.
-    server.open(1, "warning");
-    server.pass(60);
-    server.receipts.epoch = 2;
-    server.pass(1);
-    server.failOver();
-    server.pass(300);
-
-    assertThat(alertmanager.firing()).hasSize(2);
-    assertThat(alertmanager.requests().getLast().body()).containsOnlyOnce(IncidentNotice.ID_LABEL);
-    server.resolve(1);
-    server.open(2, "warning");
-    server.pass(1);
-    assertThat(alertmanager.firing()).containsExactly("alert-2");
-  }
-
-  @Test
   void alertmanagersReceipt_isWrittenDaily_soThatItDoesNotExpire() throws Exception {
     server.receiver("r", ReceiverType.ALERTMANAGER);
     server.open(1, "warning");
