@@ -167,7 +167,7 @@ public final class ErrorApi implements BindableService {
     Map<String, GroupHistory> histories = GroupHistory.byGroup(found.sightings().stream());
     Optional<GroupHistory> own = group.history(histories);
     FormerGroups former = new FormerGroups(histories.values());
-    int version = own.map(it -> it.fingerprint().version()).orElseGet(() -> former.versionOf(id));
+    int version = own.isPresent() ? FormerGroups.CURRENT_RULES : former.versionOf(id);
     GroupHistory history = own.or(() -> former.history(version, id)).orElse(null);
     ServiceScope scope = CallScope.current().services();
     Predicate<Sighting> isVisible = sighting -> scope.contains(sighting.source().serviceId());

@@ -1,7 +1,5 @@
 package io.heliograph.analysis.errors;
 
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
-
 import io.heliograph.analysis.errors.scan.Sighting;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorStatus;
@@ -16,10 +14,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Maps the groups of earlier releases to their successors: the current groups of their exceptions.
- * See docs/errors.md. Immutable.
+ * Maps the groups of earlier rules to their successors: the current groups of their exceptions. See
+ * docs/internals/error-groups.md. Immutable.
  */
 final class FormerGroups {
+
+  /** The number of the current rules, as in {@link ErrorGroupState#getGroupingVersion}. */
+  static final int CURRENT_RULES = 3;
 
   /** Each heir takes a document. */
   private static final int HEIRS_MAX = 100;
@@ -31,7 +32,6 @@ final class FormerGroups {
   private record FormerId(int version, String id) {}
 
   private final Map<FormerId, List<Sighting>> byFormerId = new HashMap<>();
-  private final boolean isUpgrading;
 
   FormerGroups(Collection<GroupHistory> histories) {
     List<Sighting> sightings =
@@ -39,8 +39,6 @@ final class FormerGroups {
     for (Sighting one : sightings) {
       formerIds(one).forEach(id -> byFormerId.computeIfAbsent(id, _ -> new ArrayList<>()).add(one));
     }
-    isUpgrading =
-        sightings.stream().anyMatch(one -> one.source().fingerprint().version() < CURRENT_VERSION);
   }
 
   private static Stream<FormerId> formerIds(Sighting sighting) {
@@ -51,7 +49,7 @@ final class FormerGroups {
 
   /** Whether a user has set the status under earlier rules, and it has not been passed on. */
   static boolean isPending(ErrorGroupState state) {
-    return state.getGroupingVersion() < CURRENT_VERSION && state.getChangedUnixNano() != 0;
+    return state.getGroupingVersion() < CURRENT_RULES && state.getChangedUnixNano() != 0;
   }
 
   /** Whether a group's former group has a status to pass on, or has already alerted for it. */
@@ -68,14 +66,9 @@ final class FormerGroups {
                 }));
   }
 
-  /** Whether the shards still use earlier rules, so that no successor is known. */
-  boolean isUpgrading() {
-    return isUpgrading;
-  }
-
   /** The latest earlier version in which a group has this ID; 0 if there is none. */
   int versionOf(String formerId) {
-    int version = CURRENT_VERSION - 1;
+    int version = CURRENT_RULES - 1;
     while (version > 0 && history(version, formerId).isEmpty()) {
       version--;
     }
@@ -136,7 +129,7 @@ final class FormerGroups {
   /* Of a regressed group's successors, only those that occurred again are regressed. */
   private static ErrorGroupState passedOn(ErrorGroupState state, GroupHistory heir) {
     ErrorGroupState.Builder passed =
-        state.toBuilder().clearAlert().setGroupingVersion(CURRENT_VERSION);
+        state.toBuilder().clearAlert().setGroupingVersion(CURRENT_RULES);
     return state.getStatus() == ErrorStatus.ERROR_STATUS_REGRESSED
         ? heir.current(passed.setStatus(ErrorStatus.ERROR_STATUS_RESOLVED).build())
         : passed.build();

@@ -23,9 +23,7 @@ final class FutureExceptions {
   /** Bounds the size of a state. More periods are joined across their shortest gaps. */
   private static final int PERIODS_MAX = 20;
 
-  /**
-   * Earlier releases stored only the latest time. The same clock's other times are shortly before.
-   */
+  /** A state without periods has only the latest time. Its clock's others are shortly before. */
   private static final long ASSUMED_NANOS = Duration.ofHours(1).toNanos();
 
   private FutureExceptions() {}

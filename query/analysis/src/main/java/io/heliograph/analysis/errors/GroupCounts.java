@@ -28,12 +28,6 @@ record GroupCounts(
   /** A history starts this long before the time range. */
   private static final long HISTORY_NANOS = Duration.ofDays(30).toNanos();
 
-  /** The replicas of a shard can have different versions, and the two reads different replicas. */
-  private static final List<Warning> MIXED =
-      List.of(
-          Warning.other(
-              "the cluster is being upgraded, so a group may be older than shown; repeat the query later"));
-
   /* The range is read first, so that a query that runs out of time still has its counts. */
   static GroupCounts read(ExceptionReads reads, Call call, TimeRange range, SourceFilter sources) {
     FoundExceptions inRange = reads.sample(call, range, sources);
@@ -42,13 +36,10 @@ record GroupCounts(
     FoundExceptions history = reads.sightings(call, historyOf(range.startUnixNanos()), range);
     List<Sighting> sightings =
         Stream.concat(inRange.sightings().stream(), history.sightings().stream()).toList();
-    boolean isMixed =
-        sightings.stream().map(one -> one.source().fingerprint().version()).distinct().count() > 1;
     return new GroupCounts(
         occurrences,
         GroupHistory.byGroup(sightings.stream()),
-        Stream.of(inRange.warnings(), history.warnings(), isMixed ? MIXED : List.<Warning>of())
-            .flatMap(List::stream)
+        Stream.concat(inRange.warnings().stream(), history.warnings().stream())
             .distinct()
             .toList());
   }

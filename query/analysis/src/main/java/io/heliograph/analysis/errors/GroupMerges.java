@@ -56,7 +56,7 @@ final class GroupMerges {
   }
 
   /**
-   * Replaces each member that has an earlier release's ID with its successors among some groups.
+   * Replaces each member that has a former ID with its successors among some groups.
    */
   GroupMerges withSuccessors(Map<String, GroupHistory> histories) {
     if (histories.keySet().containsAll(byMember.keySet())) {

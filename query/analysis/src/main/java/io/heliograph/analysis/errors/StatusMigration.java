@@ -1,6 +1,6 @@
 package io.heliograph.analysis.errors;
 
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
+import static io.heliograph.analysis.errors.FormerGroups.CURRENT_RULES;
 
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.FoundExceptions;
@@ -22,13 +22,13 @@ record StatusMigration(ExceptionReads reads, ErrorDocuments documents) {
   void run(Call call, FormerGroups recent, long now) throws InterruptedException {
     String tenant = call.tenant();
     Map<String, ErrorGroupState> states = documents.states(tenant);
-    if (recent.isUpgrading() || states.entrySet().stream().noneMatch(each -> isDue(each, recent))) {
+    if (states.entrySet().stream().noneMatch(each -> isDue(each, recent))) {
       return;
     }
     FoundExceptions found = reads.sightings(call, GroupCounts.historyOf(now));
     FormerGroups former =
         new FormerGroups(GroupHistory.byGroup(found.sightings().stream()).values());
-    if (!found.warnings().isEmpty() || former.isUpgrading()) {
+    if (!found.warnings().isEmpty()) {
       return;
     }
     for (Map.Entry<String, ErrorGroupState> heir : former.inherited(states).entrySet()) {
@@ -46,7 +46,7 @@ record StatusMigration(ExceptionReads reads, ErrorDocuments documents) {
                 "",
                 state ->
                     state.getChangedUnixNano() == changed
-                        ? state.toBuilder().setGroupingVersion(CURRENT_VERSION).build()
+                        ? state.toBuilder().setGroupingVersion(CURRENT_RULES).build()
                         : state);
       }
     }

@@ -143,7 +143,7 @@ final class HostEntry {
     return serviceIds.stream().anyMatch(scope::contains);
   }
 
-  /** A release stored placements without their namespaces, so those count for each namesake. */
+  /** A frozen placement can lack its namespace, and then counts for each namesake. */
   boolean runs(String service, ServiceNames names) {
     return serviceIds.stream().anyMatch(id -> id.isSelectedBy(service))
         || serviceIds.contains(new ServiceId("", names.idOf(service).name()));

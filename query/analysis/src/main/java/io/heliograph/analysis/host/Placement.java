@@ -42,8 +42,8 @@ public record Placement(
           "cloud.availability_zone",
           "service.namespace");
 
-  /** The keys that the frozen rollups of earlier releases have. */
-  static final List<String> RELEASED_KEYS = KEYS.subList(0, 6);
+  /** The keys that a summary has even if its minutes are unknown. */
+  static final List<String> CERTAIN_KEYS = KEYS.subList(0, 6);
 
   /** Records that were pushed through Loki's API have these names as their keys. */
   private static final Map<String, String> LABELS =

@@ -26,7 +26,7 @@ final class PlacementSummary {
   private static final int MINUTES = 60;
   private static final long HOUR_NANOS = MINUTES * MINUTE_NANOS;
 
-  /** The minutes in a frozen rollup of an earlier release. */
+  /** The minutes of a summary that has none, as a frozen one may. */
   private static final long UNKNOWN = -1;
 
   private final Map<Bytes, Long> minutesByResource = new HashMap<>();
@@ -50,7 +50,7 @@ final class PlacementSummary {
     other.minutesByResource.forEach(this::add);
   }
 
-  /** The minutes come last, where an earlier release ignores them. */
+  /** The minutes come last, because they are optional. */
   void encode(ByteOutput out) {
     out.varint(minutesByResource.size());
     resources().forEach(resource -> out.byteString(resource.unsafeArray()));
@@ -99,7 +99,7 @@ final class PlacementSummary {
       SummaryEntry entry =
           new SummaryEntry()
               .withResource(
-                  resource, minutes == UNKNOWN ? Placement.RELEASED_KEYS : Placement.KEYS);
+                  resource, minutes == UNKNOWN ? Placement.CERTAIN_KEYS : Placement.KEYS);
       if (deletion.removes(entry)) {
         return 0L;
       }

@@ -25,7 +25,7 @@ public final class ActivityRecorder {
   private static final long PERIOD = 2 * Timeline.HOUR;
   private static final long DELAY = 20 * WorkSteps.MINUTE;
 
-  /** The history that is read for a new tenant, or after an upgrade. */
+  /** The history that is read for a tenant without stored activity. */
   private static final long BACKFILL = 8 * Timeline.DAY;
 
   /** A backfill continues in the next check after so many slots, so notifications do not wait. */

@@ -377,7 +377,7 @@ final class ServiceWork {
   }
 
   /**
-   * Whether other spans count an operation's latest work. Rollups and records of earlier releases
+   * Whether other spans count an operation's latest work. Frozen rollups and stored records can
    * count nested spans too. These must share the part of the later ones, or they would look like
    * work that has stopped.
    */

@@ -124,7 +124,7 @@ class ErrorRollupsRandomizedTest {
             0,
             List.of(
                 new Recordings(
-                    new GroupSource(fingerprint, "orders", "", "", "", ""), recordings)));
+                    new GroupSource(fingerprint, "orders", "", "", "", "orders"), recordings)));
 
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(1 << 28), System::nanoTime)) {

@@ -6,6 +6,7 @@ import io.heliograph.exceptions.StackTrace;
 import io.heliograph.exceptions.Symbols;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,8 +43,8 @@ record CallSite(
   private static final Pattern GENERAL_TYPE =
       Pattern.compile("(?:IO|Socket)?(?:Exception|Error)|OSError");
 
-  static CallSite of(StackTrace trace, String type, GroupingRules rules) {
-    Calls calls = Calls.of(trace, rules);
+  static CallSite of(StackTrace trace, String type, GroupingRules rules, Predicate<StackTrace.Frame> isGenerated) {
+    Calls calls = Calls.of(trace, rules, isGenerated);
     Ownership own = Ownership.of(calls, type);
     boolean isPanic = Calls.isPanic(trace);
     // The trace of a Go or Rust error shows where it was recorded or converted.

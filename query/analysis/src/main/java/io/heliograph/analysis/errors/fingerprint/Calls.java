@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,9 +62,9 @@ record Calls(Language language, boolean hasPaths, List<Call> list) {
 
   private static final Pattern SEPARATOR = Pattern.compile("::|->|[./\\\\#$<>&@]");
 
-  static Calls of(StackTrace trace, GroupingRules rules) {
+  static Calls of(StackTrace trace, GroupingRules rules, Predicate<Frame> isGenerated) {
     Language language = Language.of(trace);
-    List<List<Frame>> chain = chain(trace, rules);
+    List<List<Frame>> chain = chain(trace, isGenerated);
     List<Frame> all = chain.stream().flatMap(List::stream).toList();
     boolean hasPaths = hasPaths(trace, language, all);
     Set<String> roots = installDirectories(all);
@@ -96,7 +97,7 @@ record Calls(Language language, boolean hasPaths, List<Call> list) {
     };
   }
 
-  private static List<List<Frame>> chain(StackTrace trace, GroupingRules rules) {
+  private static List<List<Frame>> chain(StackTrace trace, Predicate<Frame> isGenerated) {
     return trace.chain().stream()
         .skip(trace.rootIndex())
         .map(Thrown::frames)
@@ -106,7 +107,7 @@ record Calls(Language language, boolean hasPaths, List<Call> list) {
                 .distinct()
                 .limit(FRAMES_MAX)
                 .map(Calls::bounded)
-                .filter(frame -> !FrameNames.isGenerated(frame, rules))
+                .filter(isGenerated.negate())
                 .toList())
         .map(frames -> trace.syntax() == Syntax.RUST ? withoutBareClosures(frames) : frames)
         .toList();

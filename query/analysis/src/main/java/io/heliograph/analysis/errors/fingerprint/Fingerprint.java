@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /**
  * The group of an exception. Only the ID is the same for all exceptions of a group. Immutable.
  *
+ * <p>Users' links and statuses name a group by its ID, and outlive changes of the rules. So a
+ * fingerprint also has the IDs that the exception had before each change.
+ *
  * @param id 16 hexadecimal digits
  * @param type the type of the root cause
  * @param frames the frames that identify the group, the most specific first
@@ -17,13 +20,13 @@ import java.util.stream.Stream;
  *     Go error show where it was recorded
  * @param trail the innermost frames that may be the application's, from the throw outwards
  * @param isCustom whether {@link Fingerprinter#ATTRIBUTE} decided the group
- * @param formerId the ID under the rules of {@link FormerGrouping}; empty if these rules were used
- * @param version1Id the ID under {@link GroupingRules#VERSION_1}; empty unless later rules were
- *     used
+ * @param formerId the ID under the rules of {@link FormerGrouping}
+ * @param version1Id the ID under rules that are like those of {@code version2Id}, but split wrapped
+ *     Go errors and ignore more frames as generated
  * @param cause the {@linkplain GoError#cause cause} of a Go error, or the words of a {@link
  *     RustError}; otherwise empty
- * @param version2Id the ID under {@link GroupingRules#VERSION_2}; empty unless later rules were
- *     used
+ * @param version2Id the ID under rules that demangle no names, and use an exception's {@link
+ *     ParsedException#earlier} reading
  */
 public record Fingerprint(
     String id,
@@ -73,22 +76,12 @@ public record Fingerprint(
 
   /** The group's IDs under the earlier versions of the rules, indexed by version. */
   public List<String> earlierIds() {
-    return Stream.of(formerId, version1Id, version2Id)
-        .takeWhile(earlier -> !earlier.isEmpty())
-        .toList();
-  }
-
-  /**
-   * The version of the rules that were used. It is an earlier one while a cluster is being
-   * upgraded.
-   */
-  public int version() {
-    return earlierIds().size();
+    return List.of(formerId, version1Id, version2Id);
   }
 
   /** The number of frames by which recordings of one exception are compared. */
   public int depth() {
-    return comparedFrames().size();
+    return trail.size();
   }
 
   /**
@@ -117,10 +110,6 @@ public record Fingerprint(
 
   private boolean startsWith(Fingerprint other) {
     return other.depth() <= depth()
-        && comparedFrames().subList(0, other.depth()).equals(other.comparedFrames());
-  }
-
-  private List<String> comparedFrames() {
-    return formerId.isEmpty() ? frames : trail;
+        && trail.subList(0, other.depth()).equals(other.trail);
   }
 }

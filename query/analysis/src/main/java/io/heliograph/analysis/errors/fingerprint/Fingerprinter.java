@@ -1,8 +1,5 @@
 package io.heliograph.analysis.errors.fingerprint;
 
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.VERSION_1;
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.VERSION_2;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -15,6 +12,7 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -58,22 +56,24 @@ public final class Fingerprinter {
               .filter(one -> StackTrace.DISTINCT_SYNTAXES.contains(one.syntax()))
               .or(() -> StackTrace.parse(text, StackTrace.DISTINCT_SYNTAXES));
       String readableType = Symbols.readableType(type);
-      CallSite current = site(readable, readableType, rules.inVersion(CURRENT_VERSION));
+      CallSite current = site(readable, readableType, rules);
       CallSite version2 =
           earlier.equals(readable) && type.equals(readableType)
               ? current
-              : site(earlier, type, rules.inVersion(VERSION_2));
+              : site(earlier, type, rules);
       boolean isSame =
           earlier.stream()
               .flatMap(one -> one.chain().stream())
               .flatMap(thrown -> thrown.frames().stream())
-              .noneMatch(FrameNames::dependsOnVersion);
-      return new Sites(
-          isSame ? version2 : site(earlier, type, rules.inVersion(VERSION_1)), version2, current);
+              .noneMatch(FrameNames::mayOnlyLookGenerated);
+      Predicate<StackTrace.Frame> wasGenerated = frame -> FrameNames.looksGenerated(frame.function());
+      CallSite version1 =
+          isSame ? version2 : CallSite.of(earlier.orElseThrow(), type, rules, wasGenerated);
+      return new Sites(version1, version2, current);
     }
 
     private static CallSite site(Optional<StackTrace> trace, String type, GroupingRules rules) {
-      return trace.map(one -> CallSite.of(one, type, rules)).orElse(CallSite.UNKNOWN);
+      return trace.map(one -> CallSite.of(one, type, rules, FrameNames::isGenerated)).orElse(CallSite.UNKNOWN);
     }
   }
 
@@ -207,13 +207,8 @@ public final class Fingerprinter {
     ParsedException earlier = exception.asEarlier();
     Sites then = earlier.stackHash() == ParsedException.NO_STACK ? Sites.UNKNOWN : found;
     Fingerprint first = then.version1.fingerprint(earlier, "", "");
-    if (rules.version() == VERSION_1) {
-      return first;
-    }
     Fingerprint second = then.version2.fingerprint(earlier, first.id(), "");
-    return rules.version() == VERSION_2
-        ? second
-        : found.current.fingerprint(exception, first.id(), second.id());
+    return found.current.fingerprint(exception, first.id(), second.id());
   }
 
   /** Drops the first line of a log record's body, as {@link #ofBody} did. */

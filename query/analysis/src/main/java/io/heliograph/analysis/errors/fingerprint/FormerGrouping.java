@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The rules of release 77075f8 for one shape of stack trace. Links and stored statuses have its
- * group IDs, and its servers expect them during a rolling upgrade, so these rules must not change.
- * Immutable.
+ * Computes {@link Fingerprint#formerId} for one shape of stack trace. Links and stored statuses
+ * have these IDs, so the rules must not change. Immutable.
  *
  * @param frames the three innermost frames outside of well-known libraries
  * @param headingLine the index of the line with the root cause's heading, or {@link

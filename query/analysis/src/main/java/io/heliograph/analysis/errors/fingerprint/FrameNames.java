@@ -105,22 +105,24 @@ final class FrameNames {
 
   private FrameNames() {}
 
-  /** False if {@link #isGenerated} is the same in all versions of the rules. */
-  static boolean dependsOnVersion(Frame frame) {
+  /** False if {@link #isGenerated} and {@link #looksGenerated} agree for certain. */
+  static boolean mayOnlyLookGenerated(Frame frame) {
     return frame.function().contains("$$") || frame.function().startsWith("Container");
   }
 
   /** Whether the frame is in generated code, which the application's author did not name. */
-  static boolean isGenerated(Frame frame, GroupingRules rules) {
-    String function = frame.function();
-    if (rules.version() > GroupingRules.VERSION_1) {
-      function = without(CONTAINER_WORD, function);
-      if (function.contains("$$")
-          && OTHER_THAN_JAVA.matcher(frame.location()).find()
-          && !FORWARDER.matcher(function).find()) {
-        function = function.replaceAll("\\$++", "\\$");
-      }
+  static boolean isGenerated(Frame frame) {
+    String function = without(CONTAINER_WORD, frame.function());
+    if (function.contains("$$")
+        && OTHER_THAN_JAVA.matcher(frame.location()).find()
+        && !FORWARDER.matcher(function).find()) {
+      function = function.replaceAll("\\$++", "\\$");
     }
+    return looksGenerated(function);
+  }
+
+  /** As {@link #isGenerated}, without its exceptions. {@link Fingerprint#version1Id} uses it. */
+  static boolean looksGenerated(String function) {
     return GENERATED.matcher(function).find() || MORE_GENERATED.matcher(function).find();
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param customKey the value of {@link Fingerprinter#ATTRIBUTE}; may be empty
  * @param stackHash a hash of all frames of the exception and its causes, or {@link #NO_STACK}
  * @param former its group under the rules of {@link FormerGrouping}
- * @param earlier how {@link GroupingRules#VERSION_2} reads it; null if that is the same
+ * @param earlier the reading for {@link Fingerprint#version2Id}; null if that is the same
  * @param hash exceptions with the same hash have the same group under any rules, in every process
  */
 public record ParsedException(
@@ -66,7 +66,7 @@ public record ParsedException(
         type, message, wrapperType, words, customKey, stackHash, former, reading);
   }
 
-  /** The exception as {@link GroupingRules#VERSION_2} reads it. */
+  /** The exception as it is read for {@link Fingerprint#version2Id}. */
   public ParsedException asEarlier() {
     return earlier == null
         ? this

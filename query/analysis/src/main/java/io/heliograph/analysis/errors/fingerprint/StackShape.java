@@ -61,7 +61,7 @@ record StackShape(
         FormerGrouping.of(trace, text));
   }
 
-  /** The shape of the same text under {@link GroupingRules#VERSION_2}, which has fewer syntaxes. */
+  /** The shape of the same text for {@link Fingerprint#version2Id}, which knows fewer syntaxes. */
   StackShape earlier(TextLines lines) {
     if (syntax != Syntax.DEMANGLED) {
       return StackTrace.DISTINCT_SYNTAXES.contains(syntax) ? this : UNKNOWN;

@@ -117,7 +117,7 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
       found.merge(
           variant == null || hour.stored().byId().containsKey(id)
               ? id
-              : releasedId(id, variant, hour.stored()),
+              : frozenId(id, variant, hour.stored()),
           value,
           sum);
     });
@@ -125,10 +125,10 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
   }
 
   /**
-   * A rollup that a release has frozen has the earlier reading of an exception, and may have the
+   * A frozen rollup can have only the earlier reading of an exception, and can have the
    * variants of all namesakes under one ID.
    */
-  private static long releasedId(long id, Variant variant, Variants stored) {
+  private static long frozenId(long id, Variant variant, Variants stored) {
     ParsedException exception = variant.exception();
     long namespace = variant.origin().namespaceHash();
     long own =

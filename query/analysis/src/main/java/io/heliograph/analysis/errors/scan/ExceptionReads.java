@@ -1,8 +1,5 @@
 package io.heliograph.analysis.errors.scan;
 
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.VERSION_1;
-import static io.heliograph.analysis.errors.fingerprint.GroupingRules.VERSION_2;
 
 import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
@@ -44,19 +41,12 @@ public final class ExceptionReads {
    */
   static final int DEFINITION = 4;
 
-  /**
-   * Indexed by the version of the rules. A server knows only the names of the versions that it has.
-   */
-  private static final List<ShardCall<ExceptionScan.Request, FoundExceptions>> SCANS =
-      Stream.of(
-              "errors.scan",
-              "errors.scan-with-rules",
-              "errors.scan-with-rules-2",
-              "errors.scan-with-rules-3")
-          .map(name ->
-              ShardCall.of(
-                  name, ExceptionScan.Request.class, FoundExceptions.class, ExceptionReads::scan))
-          .toList();
+  private static final ShardCall<ExceptionScan.Request, FoundExceptions> SCAN =
+      ShardCall.of(
+          "errors.scan-with-rules-3",
+          ExceptionScan.Request.class,
+          FoundExceptions.class,
+          ExceptionReads::scan);
 
   private static final ShardCall<StackTraceSearch.Request, Bytes> STACK_TRACE =
       ShardCall.of(
@@ -77,7 +67,7 @@ public final class ExceptionReads {
   }
 
   public static List<ShardMethod> shardMethods() {
-    return Stream.<ShardMethod>concat(SCANS.stream(), Stream.of(STACK_TRACE)).toList();
+    return List.of(SCAN, STACK_TRACE);
   }
 
   public static List<RollupKind<?>> spanRollups() {
@@ -113,30 +103,22 @@ public final class ExceptionReads {
     TimeRange range = TimeRange.closed(LongMath.saturatedSubtract(last, PROPAGATION_NANOS), last);
     GroupSource source = sighting.source();
     StackTraceSearch.Request request =
-        new StackTraceSearch.Request(source, range, rulesOf(call, source.fingerprint().version()));
+        new StackTraceSearch.Request(source, range, rulesOf(call));
     return shards.all(call, STACK_TRACE, request).values().stream()
         .max(StackTraceSearch.BY_LENGTH)
         .orElse(Bytes.EMPTY)
         .utf8();
   }
 
-  private Optional<GroupingRules> rulesOf(Call call, int version) {
-    return version == 0
-        ? Optional.empty()
-        : Optional.of(rules.apply(call.tenant()).inVersion(version));
+  private Optional<GroupingRules> rulesOf(Call call) {
+    return Optional.of(rules.apply(call.tenant()));
   }
 
-  /* All shards must group alike, so earlier rules apply until the last one is upgraded. */
   private FoundExceptions scanAll(
       Call call, TimeRange range, Optional<SourceFilter> sampled, Optional<TimeRange> known) {
-    IntFunction<ExceptionScan.Request> request =
-        version -> new ExceptionScan.Request(range, sampled, rulesOf(call, version), known);
     FoundExceptions found =
         shards
-            .allIfKnown(call, SCANS.get(CURRENT_VERSION), request.apply(CURRENT_VERSION))
-            .or(() -> shards.allIfKnown(call, SCANS.get(VERSION_2), request.apply(VERSION_2)))
-            .or(() -> shards.allIfKnown(call, SCANS.get(VERSION_1), request.apply(VERSION_1)))
-            .orElseGet(() -> shards.all(call, SCANS.getFirst(), request.apply(0)))
+            .all(call, SCAN, new ExceptionScan.Request(range, sampled, rulesOf(call), known))
             .merge(parts -> ExceptionCollector.merge(parts, call.budget()));
     // A service can have log records but no spans. A frozen rollup can lack the namespace.
     found.sightings().stream()

@@ -29,7 +29,7 @@ final class ExceptionScan {
 
   /**
    * @param sampled the sources whose recordings are wanted; empty for sightings alone
-   * @param rules see {@link Grouping#rules}
+   * @param rules empty for the default ones
    * @param known a range whose sightings may be omitted, because the caller has them
    */
   record Request(

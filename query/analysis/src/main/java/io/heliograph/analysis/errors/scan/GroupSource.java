@@ -9,7 +9,7 @@ import io.heliograph.base.tenant.ServiceNames;
  * empty.
  *
  * @param service the plain name in a shard's result, and the name that users see in a merged one
- * @param name the plain name; a release omits it
+ * @param name the plain name
  */
 public record GroupSource(
     Fingerprint fingerprint,
@@ -18,10 +18,6 @@ public record GroupSource(
     String environment,
     String namespace,
     String name) {
-
-  public GroupSource {
-    name = name.isEmpty() ? service : name;
-  }
 
   public ServiceId serviceId() {
     return new ServiceId(namespace, name);
@@ -38,7 +34,7 @@ public record GroupSource(
 
   /**
    * Whether both have the same group and resource. Their fingerprints may differ otherwise, and a
-   * release requests no namespace.
+   * source from a frozen rollup can lack its namespace.
    */
   boolean isSameAs(GroupSource other) {
     return groupId().equals(other.groupId())

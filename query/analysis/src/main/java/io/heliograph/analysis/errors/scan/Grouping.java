@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Assigns exceptions to groups for one request. Immutable.
- *
- * @param rules empty for the former rules, which a server of release 77075f8 expects
- */
-record Grouping(Optional<GroupingRules> rules) {
+/** Assigns exceptions to groups for one request. Immutable. */
+record Grouping(GroupingRules rules) {
+
+  Grouping(Optional<GroupingRules> rules) {
+    this(rules.orElse(GroupingRules.DEFAULT));
+  }
 
   /** A row and its group. */
   record Row(ExceptionRow row, GroupSource source) {}
@@ -25,9 +25,7 @@ record Grouping(Optional<GroupingRules> rules) {
   }
 
   Fingerprint of(ParsedException exception, Bytes stackTrace) {
-    return rules
-        .map(given -> Fingerprinter.SHARED.group(exception, stackTrace, given))
-        .orElse(exception.former());
+    return Fingerprinter.SHARED.group(exception, stackTrace, rules);
   }
 
   /** Groups the rows of a page. Call it on the thread of the page, while the page is open. */

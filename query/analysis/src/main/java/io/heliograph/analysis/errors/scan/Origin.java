@@ -12,8 +12,8 @@ import java.util.function.Function;
 /**
  * The resource and instrumentation scope of an exception. An absent name is empty. Immutable.
  *
- * @param namespace empty in the frozen rollups of releases. {@link Variant} encodes it, after all
- *     that they have
+ * @param namespace can be unknown in a frozen rollup. {@link Variant} encodes it, as an optional
+ *     field
  */
 record Origin(String service, String version, String environment, String scope, String namespace) {
 
@@ -28,7 +28,7 @@ record Origin(String service, String version, String environment, String scope, 
     return ByteHash.hash(encoded.array(), 0, encoded.length(), 0);
   }
 
-  /** Turns the ID that releases give a variant into its current one by XOR, and back. */
+  /** Turns a variant's ID without the namespace into the one with it by XOR, and back. */
   long namespaceHash() {
     byte[] text = namespace.getBytes(UTF_8);
     return text.length == 0 ? 0 : ByteHash.hash(text, 0, text.length, 0);

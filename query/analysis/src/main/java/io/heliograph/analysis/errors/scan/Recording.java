@@ -8,8 +8,7 @@ import io.heliograph.base.encoding.ByteHash;
  * @param spanId 0 if there is none
  * @param count the number of exceptions; above 1 only for log records without a trace ID that have
  *     the same time
- * @param samplingWeight the number of spans that its span represents; 1 in a log record, and 0 from
- *     a server of 77075f8
+ * @param samplingWeight the number of spans that its span represents; 1 in a log record
  */
 public record Recording(
     Key key,
@@ -67,7 +66,7 @@ public record Recording(
   }
 
   /**
-   * For comparing with a frozen rollup, in which an earlier release may have hashed the content.
+   * For comparing with a frozen rollup, whose hash of the content may follow another definition.
    */
   Recording withoutContent() {
     Key bare = new Key(key.traceIdHigh, key.traceIdLow, 0, key.untracedUnixNanos);

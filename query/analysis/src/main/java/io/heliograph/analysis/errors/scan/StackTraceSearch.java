@@ -29,7 +29,7 @@ final class StackTraceSearch {
   private static final int BYTES_MAX = 256 << 10;
 
   /**
-   * @param rules see {@link Grouping#rules}
+   * @param rules empty for the default ones
    */
   record Request(GroupSource source, TimeRange range, Optional<GroupingRules> rules) {}
 

@@ -56,6 +56,7 @@ record Variant(
     ByteOutput rest = new ByteOutput(256);
     origin.encode(rest);
     encode(exception, rest);
+    // The remaining fields are optional, and a missing namespace is empty.
     rest.string(origin.namespace());
     Earlier earlier = exception.earlier();
     if (earlier != null) {

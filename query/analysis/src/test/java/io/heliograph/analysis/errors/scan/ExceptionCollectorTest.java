@@ -67,7 +67,7 @@ class ExceptionCollectorTest {
   private static Recordings recordings(String groupId, int count, int part, int parts) {
     return new Recordings(
         new GroupSource(
-            Fingerprint.former(groupId, "E", List.of(), false), "orders", "", "", "", ""),
+            Fingerprint.former(groupId, "E", List.of(), false), "orders", "", "", "", "orders"),
         IntStream.range(0, count)
             .filter(trace -> trace % parts == part)
             .mapToObj(trace -> new Recording.Key(1, trace, groupId.hashCode(), 0))
