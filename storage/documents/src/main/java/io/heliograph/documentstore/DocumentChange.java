@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param principal the author of the change; empty if unknown
  * @param json the new content; null for a deletion
  * @param usesQuotas whether only the documents of the same {@link DocumentQuota} count towards the
- *     limit. Releases count all, and cannot read such a change
+ *     limit. Otherwise all do, and a replay must reject the same changes
  */
 public record DocumentChange(
     DocumentKey key,

@@ -64,17 +64,6 @@ public final class DocumentStore implements AutoCloseable {
     return open(directory, nanoTime, disk, filter, DocumentFilter.NONE, deletions, Inventory.NONE);
   }
 
-  /** Opens a store that converts no documents. */
-  public static DocumentStore open(
-      Path directory,
-      LongSupplier nanoTime,
-      DiskSpace disk,
-      DocumentFilter filter,
-      Function<RowDeletion, DocumentFilter> deletions,
-      Inventory inventory) {
-    return open(directory, nanoTime, disk, filter, DocumentFilter.NONE, deletions, inventory);
-  }
-
   /**
    * Opens a store that records its newest commit in an inventory.
    *
@@ -174,15 +163,6 @@ public final class DocumentStore implements AutoCloseable {
         .of(tenant)
         .map(documents -> documents.ofKind(kind))
         .orElse(List.of());
-  }
-
-  /**
-   * Whether a tenant is near the limit of changes without {@linkplain DocumentChange#usesQuotas
-   * quotas}. The margin covers the changes in flight.
-   */
-  public boolean needsQuotas(String tenant) {
-    return consumer.documents().of(tenant).map(TenantDocuments::liveCount).orElse(0)
-        >= TenantDocuments.DOCUMENTS_MAX * 9 / 10;
   }
 
   public List<LimitUse> limitUses() {

@@ -124,7 +124,7 @@ final class TenantDocuments {
         .toList();
   }
 
-  int liveCount() {
+  private int liveCount() {
     return liveCounts.size();
   }
 

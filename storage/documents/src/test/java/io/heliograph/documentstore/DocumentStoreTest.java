@@ -311,7 +311,6 @@ class DocumentStoreTest {
     }
     DocumentChange change = new DocumentChange(KEY, 0, "ann", "{}");
 
-    assertThat(fed.store.needsQuotas(TENANT)).isTrue();
     assertThat(fed.change(change, UUID.randomUUID())).isInstanceOf(ChangeResult.Full.class);
     assertThat(fed.change(change.withQuotas(), UUID.randomUUID()))
         .isInstanceOf(ChangeResult.Done.class);

@@ -1,6 +1,5 @@
 package io.heliograph.server.storage;
 
-import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.analysis.schedule.DeletedActivity;
 import io.heliograph.base.inventory.Finding;
 import io.heliograph.base.inventory.Inventory;
@@ -37,6 +36,8 @@ import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.TraceStoreConfig;
+import io.heliograph.upgrade.documents.DocumentShapes;
+import io.heliograph.upgrade.documents.ManifestSecrets;
 import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -309,7 +310,8 @@ public final class Storage implements AutoCloseable {
                 directory.documents(),
                 nanoTime,
                 environment.guard().disk(),
-                new RuleFileFilter(),
+                new ManifestSecrets(),
+                new DocumentShapes(),
                 Storage::deletionInDocuments,
                 inventories.of(DataSnapshots.DOCUMENTS)));
     Signals signals = new Signals(traces, logs, metrics, profiles);
