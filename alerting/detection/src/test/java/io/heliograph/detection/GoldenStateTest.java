@@ -7,8 +7,6 @@ import io.heliograph.detection.detector.Detector;
 import java.io.IOException;
 import java.io.InputStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A detector state that was written after a day of {@link #traffic}. */
 class GoldenStateTest {
@@ -18,8 +16,7 @@ class GoldenStateTest {
   }
 
   private static byte[] golden() throws IOException {
-    try (InputStream in =
-        GoldenStateTest.class.getResourceAsStream("/format/v10.state")) {
+    try (InputStream in = GoldenStateTest.class.getResourceAsStream("/format/v10.state")) {
       return requireNonNull(in).readAllBytes();
     }
   }

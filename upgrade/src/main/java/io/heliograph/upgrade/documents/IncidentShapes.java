@@ -51,7 +51,8 @@ final class IncidentShapes {
 
   /** Converts the JSON of a {@code GetIncidentResponse}, and returns whether it has changed. */
   static boolean convert(ObjectNode document) {
-    boolean isChanged = document.get("incident") instanceof ObjectNode incident && addPart(incident);
+    boolean isChanged =
+        document.get("incident") instanceof ObjectNode incident && addPart(incident);
     for (JsonNode each : document.path("events")) {
       if (each instanceof ObjectNode event && !event.has("kind")) {
         addKind(event);

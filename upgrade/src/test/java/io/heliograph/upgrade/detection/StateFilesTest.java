@@ -42,7 +42,16 @@ class StateFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"v2.state, 6a6d8903a36ae26f", "v3.state, 6dca269b480efcff", "v4.state, 7f97ee80e787537a", "v5.state, 7f97ee80e787537a", "v6.state, 7f97ee80e787537a", "v7.state, edd5d57299e73e97", "v8.state, 2603d5f689329a68", "v9.state, 0ab59baaa13fedfc"})
+  @CsvSource({
+    "v2.state, 6a6d8903a36ae26f",
+    "v3.state, 6dca269b480efcff",
+    "v4.state, 7f97ee80e787537a",
+    "v5.state, 7f97ee80e787537a",
+    "v6.state, 7f97ee80e787537a",
+    "v7.state, edd5d57299e73e97",
+    "v8.state, 2603d5f689329a68",
+    "v9.state, 0ab59baaa13fedfc"
+  })
   void state_keepsItsBaselines(String name, String digest) throws IOException {
     byte[] old = resource(name);
 
@@ -54,7 +63,11 @@ class StateFilesTest {
 
   /** Each file has an open incident. */
   @ParameterizedTest
-  @CsvSource({"2aa342c.detector, 9ffe4d8bc907fb94", "064b7a6.detector, 5dea2717cb4da93d", "6fe9f85.detector, e5efe0e21d7e8ab0"})
+  @CsvSource({
+    "2aa342c.detector, 9ffe4d8bc907fb94",
+    "064b7a6.detector, 5dea2717cb4da93d",
+    "6fe9f85.detector, e5efe0e21d7e8ab0"
+  })
   void file_isConvertedOnce(String name, String digest) throws IOException {
     Path file = store(resource(name));
     Path replacement = data.resolve("replacement");

@@ -152,7 +152,6 @@ class DocumentShapesTest {
 
     String json = read(new DocumentKey("credential", "id", ""), old);
 
-    assertThat(json)
-        .isEqualTo(old.replace(":1,", ":2,").replace("}]}", "}],\"teams\":[]}"));
+    assertThat(json).isEqualTo(old.replace(":1,", ":2,").replace("}]}", "}],\"teams\":[]}"));
   }
 }

@@ -48,7 +48,11 @@ class ManifestSecretsTest {
     }
 
     DocumentStore.open(
-            directory, () -> 0, DiskSpace.UNLIMITED, new ManifestSecrets(), _ -> DocumentFilter.NONE)
+            directory,
+            () -> 0,
+            DiskSpace.UNLIMITED,
+            new ManifestSecrets(),
+            _ -> DocumentFilter.NONE)
         .close();
 
     try (DocumentStore unfiltered = DocumentStore.open(directory, () -> 0)) {

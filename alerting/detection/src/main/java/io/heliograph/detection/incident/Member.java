@@ -115,7 +115,7 @@ final class Member {
         state.of(finding.version()),
         state.of(finding.versionUnixSeconds()),
         new Finding.Period(
-                state.of(finding.latest().startUnixSeconds()),
-                state.of(finding.latest().endUnixSeconds())));
+            state.of(finding.latest().startUnixSeconds()),
+            state.of(finding.latest().endUnixSeconds())));
   }
 }

@@ -152,7 +152,8 @@ public final class CauseUpdates {
             .setPrincipal(principal)
             .setTimeUnixNano(UnixNanos.of(now)));
     String text = (rank == 1 ? "root cause confirmed: " : "root cause set to ") + service;
-    return Incidents.with(known, withServices(incident, known.getIncident()), now, KIND_VERDICT, text, principal);
+    return Incidents.with(
+        known, withServices(incident, known.getIncident()), now, KIND_VERDICT, text, principal);
   }
 
   private static Incident withServices(Incident.Builder changed, Incident old) {

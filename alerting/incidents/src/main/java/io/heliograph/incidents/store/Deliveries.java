@@ -11,8 +11,6 @@ import io.heliograph.api.v1.IncidentEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Records in the history of a tenant's incidents who was notified, and whether the message arrived.

@@ -201,9 +201,7 @@ record Detachments(IncidentWriter writer) {
     Incident own = writer.read(id);
     Map<String, UnaryOperator<GetIncidentResponse>> revisions = new LinkedHashMap<>();
     if (own.getDetachedCount() == 0) {
-      revisions.put(
-          id,
-          known -> Revisions.of(known, id, reports));
+      revisions.put(id, known -> Revisions.of(known, id, reports));
       return revisions;
     }
     for (Incident incident : reachable(own).reversed()) {
@@ -295,8 +293,7 @@ record Detachments(IncidentWriter writer) {
   }
 
   /** Opens a part again whose findings are reported as ongoing after it has closed. */
-  private static GetIncidentResponse revived(
-      GetIncidentResponse known, Report report) {
+  private static GetIncidentResponse revived(GetIncidentResponse known, Report report) {
     Incident old = known.getIncident();
     long closed =
         Parts.find(old, report.part())

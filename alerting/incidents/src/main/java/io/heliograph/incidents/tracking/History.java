@@ -83,7 +83,10 @@ record History(Incident old, Incident next, Report report) {
     if ((end == 0) == (old.getEndUnixNano() == 0)) {
       return List.of();
     }
-    return List.of(end == 0 ? event(KIND_SYMPTOM, "anomalous again") : event(end, KIND_RECOVERY, "all services recovered"));
+    return List.of(
+        end == 0
+            ? event(KIND_SYMPTOM, "anomalous again")
+            : event(end, KIND_RECOVERY, "all services recovered"));
   }
 
   /** New services, and new signals and jobs of known services. */
@@ -155,6 +158,10 @@ record History(Incident old, Incident next, Report report) {
   }
 
   static IncidentEvent event(long unixNanos, IncidentEvent.Kind kind, String text) {
-    return IncidentEvent.newBuilder().setTimeUnixNano(unixNanos).setKind(kind).setText(text).build();
+    return IncidentEvent.newBuilder()
+        .setTimeUnixNano(unixNanos)
+        .setKind(kind)
+        .setText(text)
+        .build();
   }
 }

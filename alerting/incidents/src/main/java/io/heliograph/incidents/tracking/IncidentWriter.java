@@ -45,7 +45,8 @@ record IncidentWriter(String tenant, Incidents incidents) {
               next,
               next.getClosedUnixNano() == 0
                   ? List.of()
-                  : List.of(History.event(unixNanos, KIND_CLOSED, "resolved: no longer anomalous")));
+                  : List.of(
+                      History.event(unixNanos, KIND_CLOSED, "resolved: no longer anomalous")));
         });
   }
 
@@ -198,7 +199,8 @@ record IncidentWriter(String tenant, Incidents incidents) {
     ids.addAll(merged.getMergedIdsList());
     Incident.Builder survivor =
         Revisions.adopting(old, merged).clearMergedIds().addAllMergedIds(ids);
-    return Incidents.with(known, withUsersWork(survivor.build(), merged).build(), history(document));
+    return Incidents.with(
+        known, withUsersWork(survivor.build(), merged).build(), history(document));
   }
 
   /**
@@ -244,8 +246,10 @@ record IncidentWriter(String tenant, Incidents incidents) {
                 event.toBuilder()
                     .setText(MERGED_EVENT + merged.getId() + ": " + event.getText())
                     .build());
-    String text = MERGED_EVENT + merged.getId() + " has the same cause, and was merged into this one";
-    return Stream.concat(ofUsers, Stream.of(History.event(merged.getClosedUnixNano(), KIND_MERGED, text)))
+    String text =
+        MERGED_EVENT + merged.getId() + " has the same cause, and was merged into this one";
+    return Stream.concat(
+            ofUsers, Stream.of(History.event(merged.getClosedUnixNano(), KIND_MERGED, text)))
         .toList();
   }
 }

@@ -1,17 +1,14 @@
 package io.heliograph.incidents.tracking;
 
-import io.heliograph.api.v1.DetachedSymptom;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentAcknowledgement;
 import io.heliograph.api.v1.IncidentChange;
 import io.heliograph.api.v1.IncidentEvent.Kind;
-import io.heliograph.api.v1.IncidentWork;
 import io.heliograph.incidents.store.Incidents;
 import io.heliograph.incidents.store.WorkDocuments;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**

@@ -62,7 +62,8 @@ public record UserChanges(Incidents incidents) {
       return known;
     }
     incident.getAcknowledgementBuilder().setPrincipal(principal).setTimeUnixNano(UnixNanos.of(now));
-    return Incidents.with(known, incident.build(), now, KIND_ACKNOWLEDGED, "acknowledged", principal);
+    return Incidents.with(
+        known, incident.build(), now, KIND_ACKNOWLEDGED, "acknowledged", principal);
   }
 
   /**
@@ -85,7 +86,12 @@ public record UserChanges(Incidents incidents) {
         label.getVerdict().name().replaceFirst("^VERDICT_", "").toLowerCase(Locale.ROOT);
     String reason = label.getReason().isEmpty() ? "" : ": " + label.getReason();
     return Incidents.with(
-        known, incident.build(), now, KIND_LABEL, "labelled as " + verdict + reason, label.getPrincipal());
+        known,
+        incident.build(),
+        now,
+        KIND_LABEL,
+        "labelled as " + verdict + reason,
+        label.getPrincipal());
   }
 
   /** Removes the acknowledgement of any user. */
@@ -95,6 +101,12 @@ public record UserChanges(Incidents incidents) {
       return known;
     }
     Incident incident = known.getIncident().toBuilder().clearAcknowledgement().build();
-    return Incidents.with(known, incident, now, KIND_ACKNOWLEDGEMENT_WITHDRAWN, "acknowledgement withdrawn", principal);
+    return Incidents.with(
+        known,
+        incident,
+        now,
+        KIND_ACKNOWLEDGEMENT_WITHDRAWN,
+        "acknowledgement withdrawn",
+        principal);
   }
 }

@@ -186,7 +186,8 @@ final class Timeline {
     }
     dossier.stored().getEventsList().stream()
         .filter(Timeline::namesNoService)
-        .forEach(one -> entries.add(entry(one).setText(COPIED.matcher(one.getText()).replaceFirst(""))));
+        .forEach(
+            one -> entries.add(entry(one).setText(COPIED.matcher(one.getText()).replaceFirst(""))));
   }
 
   private record AlertGroup(String rule, String verb, long minute) {}

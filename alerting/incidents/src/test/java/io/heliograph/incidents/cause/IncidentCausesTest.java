@@ -128,7 +128,10 @@ class IncidentCausesTest {
         .setStartUnixNano(UnixNanos.of(START.minusSeconds(40)))
         .setOpenedUnixNano(UnixNanos.of(START));
     incidents.change(
-        TENANT, id, "", known -> Incidents.with(known, incident.build(), START, KIND_SYMPTOM, "opened", ""));
+        TENANT,
+        id,
+        "",
+        known -> Incidents.with(known, incident.build(), START, KIND_SYMPTOM, "opened", ""));
   }
 
   private void detect(String id) throws InterruptedException {

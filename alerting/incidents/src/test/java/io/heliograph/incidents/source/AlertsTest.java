@@ -179,7 +179,10 @@ class AlertsTest {
               .addFindings(IncidentFinding.newBuilder().setService(service))
               .build();
       incidents.change(
-          TENANT, found.getId(), "", known -> Incidents.with(known, found, START, KIND_SYMPTOM, "noticed", ""));
+          TENANT,
+          found.getId(),
+          "",
+          known -> Incidents.with(known, found, START, KIND_SYMPTOM, "noticed", ""));
     }
     fired(rule("ledger"), START);
     rules.reconcile();

@@ -132,7 +132,12 @@ class TimelineTest {
           .setOpenedUnixNano(time)
           .getRuleBuilder()
           .setName("Slow");
-      alert.addEventsBuilder().setTimeUnixNano(time + 1).setKind(KIND_NOTIFIED).setReceiver("pager").setText("notified pager");
+      alert
+          .addEventsBuilder()
+          .setTimeUnixNano(time + 1)
+          .setKind(KIND_NOTIFIED)
+          .setReceiver("pager")
+          .setText("notified pager");
       alerts.add(alert.build());
     }
 

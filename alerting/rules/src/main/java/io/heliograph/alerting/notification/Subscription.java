@@ -177,10 +177,9 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
             ? log(source).compare(source, fingerprint, policy, role, sources.now())
             : new IncidentComparison(source.incident(), policy, this, sources.now())
                 .compare(source, role);
-    compared
-        .ifPresentOrElse(
-            status -> groups.put(source, fingerprint, status),
-            () -> groups.remove(source.key(), fingerprint));
+    compared.ifPresentOrElse(
+        status -> groups.put(source, fingerprint, status),
+        () -> groups.remove(source.key(), fingerprint));
   }
 
   private AlertSource source(Member member) {

@@ -7,8 +7,6 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;

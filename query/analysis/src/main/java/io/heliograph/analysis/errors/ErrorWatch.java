@@ -297,8 +297,8 @@ public final class ErrorWatch {
   }
 
   /**
-   * Whether a group is older under another ID. The rollups of thinned partitions cannot be
-   * rebuilt, so their exceptions can stay in the groups of the earlier rules.
+   * Whether a group is older under another ID. The rollups of thinned partitions cannot be rebuilt,
+   * so their exceptions can stay in the groups of the earlier rules.
    */
   private static boolean isInFrozenRollups(
       GroupHistory history, GroupCounts counts, Map<String, GroupHistory> recent, long since) {

@@ -55,9 +55,7 @@ final class GroupMerges {
     return message.build();
   }
 
-  /**
-   * Replaces each member that has a former ID with its successors among some groups.
-   */
+  /** Replaces each member that has a former ID with its successors among some groups. */
   GroupMerges withSuccessors(Map<String, GroupHistory> histories) {
     if (histories.keySet().containsAll(byMember.keySet())) {
       return this;

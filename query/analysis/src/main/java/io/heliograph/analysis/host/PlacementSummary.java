@@ -98,8 +98,7 @@ final class PlacementSummary {
     minutesByResource.replaceAll((resource, minutes) -> {
       SummaryEntry entry =
           new SummaryEntry()
-              .withResource(
-                  resource, minutes == UNKNOWN ? Placement.CERTAIN_KEYS : Placement.KEYS);
+              .withResource(resource, minutes == UNKNOWN ? Placement.CERTAIN_KEYS : Placement.KEYS);
       if (deletion.removes(entry)) {
         return 0L;
       }

@@ -51,7 +51,9 @@ record StoredWork(Shards shards, Traces traces, Call call, ServiceNames names) {
     return catalogue().serviceWork(environment, only, batch, selection, steps);
   }
 
-  /** Whether the day's last hour has rollups. While they are rebuilt, a scan would take too long. */
+  /**
+   * Whether the day's last hour has rollups. While they are rebuilt, a scan would take too long.
+   */
   boolean canReadDay(Timeline timeline, ServiceBatch services) {
     long end = timeline.day.range().endUnixNanos();
     int before = call.budget().statistics().pagesDecoded();

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.heliograph.analysis.AnalysisFixture;
-import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.api.v1.ErrorGroup;
 import io.heliograph.api.v1.ErrorGroupState;
@@ -25,9 +24,7 @@ import io.heliograph.api.v1.UpdateErrorGroupRequest;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.QueryFixture;
-import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.storage.budget.SearchBudget;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -190,7 +190,11 @@ public final class CredentialRegistry implements LimitSource {
   }
 
   void revoke(String id, String principal) throws InterruptedException {
-    principals.storeQualified();
+    Credential revoked = store.find(id).orElse(null);
+    // A revocation must not wait for the end of an upgrade.
+    if (revoked != null && revoked.kind() == Credential.Kind.TOKEN) {
+      principals.storeQualified(revoked.identity());
+    }
     store.remove(id, principal);
   }
 

@@ -1,6 +1,7 @@
 package io.heliograph.access.credential;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.upgrade.UpgradeGate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,6 +49,9 @@ public interface CredentialStore {
    * @throws StatusRuntimeException if the removal can't be stored now
    */
   void remove(String id, String principal) throws InterruptedException;
+
+  /** Closed while a server may misread a qualified principal, or a new version of a credential. */
+  UpgradeGate upgradeGate();
 
   /** Backs up all changes now. Returns a warning if that failed. */
   default Optional<String> backUp() {

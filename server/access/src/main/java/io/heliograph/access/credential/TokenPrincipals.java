@@ -35,8 +35,14 @@ final class TokenPrincipals {
 
   private final CredentialStore store;
 
-  /** The IDs of the tokens that lose their plain principal. No new token adds to them. */
-  private volatile @Nullable Set<String> contested;
+  private volatile @Nullable Contested contested;
+
+  /**
+   * The tokens that lose their plain principal.
+   *
+   * @param isFinal false during an upgrade, when other servers can still create such tokens
+   */
+  private record Contested(Set<String> ids, boolean isFinal) {}
 
   TokenPrincipals(CredentialStore store) {
     this.store = store;
@@ -63,7 +69,9 @@ final class TokenPrincipals {
    * @param token has the plain principal
    */
   Identity named(Identity token) throws InterruptedException {
-    storeQualified();
+    if (store.upgradeGate().isOpen()) {
+      storeQualified(token);
+    }
     List<Identity> namesakes =
         tokens().filter(other -> areNamesakes(token, other, Permission.READ)).toList();
     boolean isTaken = namesakes.stream().anyMatch(other -> isRival(token, other));
@@ -73,18 +81,25 @@ final class TokenPrincipals {
             .findAny()
             .map(TokenPrincipals::isPlain)
             .orElse(token.memberships().isEmpty());
-    return prefersPlain && !isTaken ? token : token.named(qualified(token));
+    if (prefersPlain && !isTaken) {
+      return token;
+    }
+    store.upgradeGate().require("create a token that has teams, or the name of a team's token");
+    return token.named(qualified(token));
   }
 
   /**
-   * Stores the principals of the contested tokens. Without that, revoking one of two would give all
-   * their documents to the other at the next start.
+   * Stores the principals of the contested tokens with the name of one. Without that, revoking one
+   * of two would give all their documents to the other at the next start.
    */
-  void storeQualified() throws InterruptedException {
+  void storeQualified(Identity namesake) throws InterruptedException {
     for (String id : contested()) {
       Credential token = store.find(id).orElse(null);
       // A new version would no longer be older than the loss.
-      if (token != null && isPlain(token.identity()) && !store.mayBeRevoked(id)) {
+      if (token != null
+          && isPlain(token.identity())
+          && name(token.identity()).equals(name(namesake))
+          && !store.mayBeRevoked(id)) {
         store.replace(
             new Credential(
                 token.kind(), identityOf(token), token.hash(), token.created(), token.origin()));
@@ -93,9 +108,10 @@ final class TokenPrincipals {
   }
 
   private Set<String> contested() {
-    Set<String> found = contested;
-    if (found == null && store.isReady()) {
-      found =
+    Contested found = contested;
+    boolean isFinal = store.upgradeGate().isOpen();
+    if ((found == null || found.isFinal != isFinal) && store.isReady()) {
+      Set<String> ids =
           tokens()
               .filter(TokenPrincipals::isPlain)
               .collect(groupingBy(Identity::principal))
@@ -104,9 +120,10 @@ final class TokenPrincipals {
               .flatMap(group -> group.stream().filter(token -> isContested(token, group)))
               .map(Identity::credentialId)
               .collect(toUnmodifiableSet());
+      found = new Contested(ids, isFinal);
       contested = found;
     }
-    return found == null ? Set.of() : found;
+    return found == null ? Set.of() : found.ids;
   }
 
   private Stream<Identity> tokens() {

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Membership;
+import io.heliograph.base.upgrade.UpgradeGate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ public final class MapStore implements CredentialStore {
   final Map<String, String> stored = new ConcurrentHashMap<>();
   public volatile boolean isReady = true;
   volatile boolean isWritable = true;
+  volatile UpgradeGate upgradeGate = UpgradeGate.OPEN;
 
   /** Why the backup is incomplete. */
   volatile Optional<String> warning = Optional.empty();
@@ -33,6 +35,11 @@ public final class MapStore implements CredentialStore {
     return credentials
         .makeToken("test", team.unrestricted(), List.of(team), Optional.empty(), "")
         .secret();
+  }
+
+  @Override
+  public UpgradeGate upgradeGate() {
+    return upgradeGate;
   }
 
   @Override

@@ -6,12 +6,14 @@ import static io.heliograph.access.Permission.WRITE;
 import static io.heliograph.access.credential.Credential.Kind.SESSION;
 import static io.heliograph.access.credential.Credential.Kind.TOKEN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Membership;
 import io.heliograph.access.Permission;
 import io.heliograph.base.tenant.TeamDetails;
+import io.heliograph.base.upgrade.UpgradeGate;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,6 +25,19 @@ import org.junit.jupiter.api.Test;
 
 /** All tokens have the name ci. */
 class TokenPrincipalsTest {
+
+  private static final UpgradeGate CLOSED =
+      new UpgradeGate() {
+        @Override
+        public boolean isOpen() {
+          return false;
+        }
+
+        @Override
+        public void require(String action) {
+          throw new IllegalStateException("cannot " + action);
+        }
+      };
 
   private final MapStore store = new MapStore();
   private CredentialRegistry credentials = start();
@@ -83,6 +98,36 @@ class TokenPrincipalsTest {
             "token:ci");
     assertThat(credentials.tokens().map(token -> TokenMessages.of(token).getName()))
         .containsOnly("ci");
+  }
+
+  @Test
+  void during_an_upgrade_only_a_revocation_stores_a_qualified_principal() throws Exception {
+    store.upgradeGate = CLOSED;
+    String shop = released(team("shop", WRITE));
+    String risk = released(team("risk", WRITE));
+    Identity stored = store.find(TokenFormat.idOf(shop)).orElseThrow().identity();
+    credentials.revoke(credentials.beginSession(stored, Instant.MAX).credential().id(), "");
+    var _ = MapStore.token(credentials, Grant.everywhere(WRITE));
+
+    assertThatThrownBy(() -> create(team("shop", WRITE))).hasMessageContaining("create a token");
+    assertThat(store.tokens().map(token -> token.identity().principal()))
+        .containsExactlyInAnyOrder("token:ci", "token:ci", "token:test");
+
+    credentials.revoke(TokenFormat.idOf(risk), "");
+    credentials = start();
+    assertThat(principals(shop)).containsExactly("shop/token:ci");
+  }
+
+  @Test
+  void namesake_that_another_server_creates_during_an_upgrade_is_found_after_it() {
+    store.upgradeGate = CLOSED;
+    String shop = released(team("shop", WRITE));
+    assertThat(principals(shop)).containsExactly("token:ci");
+    String risk = released(team("risk", WRITE));
+
+    store.upgradeGate = UpgradeGate.OPEN;
+
+    assertThat(principals(shop, risk)).containsExactly("shop/token:ci", "risk/token:ci");
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.heliograph.api.v1.GetIdentityResponse;
 import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
@@ -84,7 +85,32 @@ public final class Access implements AutoCloseable {
       Supplier<Optional<String>> backup,
       boolean isShared,
       InstantSource clock,
-      Consumer<LimitSource> limits) {}
+      Consumer<LimitSource> limits,
+      UpgradeGate upgradeGate) {
+
+    public Dependencies(
+        Path root,
+        IngestLog log,
+        DocumentStore documents,
+        DocumentChanges changes,
+        BooleanSupplier areDocumentsReady,
+        Supplier<Optional<String>> backup,
+        boolean isShared,
+        InstantSource clock,
+        Consumer<LimitSource> limits) {
+      this(
+          root,
+          log,
+          documents,
+          changes,
+          areDocumentsReady,
+          backup,
+          isShared,
+          clock,
+          limits,
+          UpgradeGate.OPEN);
+    }
+  }
 
   private Access(
       Settings settings,
@@ -159,7 +185,8 @@ public final class Access implements AutoCloseable {
             dependencies.documents(),
             dependencies.changes(),
             dependencies.areDocumentsReady(),
-            dependencies.backup()),
+            dependencies.backup(),
+            dependencies.upgradeGate()),
         admin,
         dependencies.clock(),
         new SecureRandom());

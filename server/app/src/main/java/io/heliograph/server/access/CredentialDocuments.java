@@ -7,6 +7,7 @@ import io.heliograph.access.credential.Credential;
 import io.heliograph.access.credential.CredentialJson;
 import io.heliograph.access.credential.CredentialStore;
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.upgrade.UpgradeGate;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
@@ -35,6 +36,7 @@ final class CredentialDocuments implements CredentialStore {
   private final DocumentChanges changes;
   private final BooleanSupplier areDocumentsReady;
   private final Supplier<Optional<String>> backup;
+  private final UpgradeGate upgradeGate;
 
   /** Empty for a document that cannot be parsed. An entry lasts as long as its version. */
   private final Map<DocumentVersion, Optional<Credential>> read =
@@ -46,11 +48,18 @@ final class CredentialDocuments implements CredentialStore {
       DocumentStore documents,
       DocumentChanges changes,
       BooleanSupplier areDocumentsReady,
-      Supplier<Optional<String>> backup) {
+      Supplier<Optional<String>> backup,
+      UpgradeGate upgradeGate) {
+    this.upgradeGate = upgradeGate;
     this.backup = backup;
     this.documents = documents;
     this.changes = changes;
     this.areDocumentsReady = areDocumentsReady;
+  }
+
+  @Override
+  public UpgradeGate upgradeGate() {
+    return upgradeGate;
   }
 
   @Override

@@ -177,12 +177,12 @@ public final class ServiceVersions {
       for (int versions = in.count(); versions > 0; versions--) {
         history.known.add(in.string());
       }
-        history.current = in.string();
-        history.absentSteps = (int) in.varint();
-        history.absentUnixSeconds = in.u64();
-        for (int changes = in.count(); changes > 0; changes--) {
-          history.changes.add(new VersionChange(in.u64(), service, in.string(), in.u8() != 0));
-        }
+      history.current = in.string();
+      history.absentSteps = (int) in.varint();
+      history.absentUnixSeconds = in.u64();
+      for (int changes = in.count(); changes > 0; changes--) {
+        history.changes.add(new VersionChange(in.u64(), service, in.string(), in.u8() != 0));
+      }
     }
   }
 }

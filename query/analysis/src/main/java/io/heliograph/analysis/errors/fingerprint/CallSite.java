@@ -43,7 +43,8 @@ record CallSite(
   private static final Pattern GENERAL_TYPE =
       Pattern.compile("(?:IO|Socket)?(?:Exception|Error)|OSError");
 
-  static CallSite of(StackTrace trace, String type, GroupingRules rules, Predicate<StackTrace.Frame> isGenerated) {
+  static CallSite of(
+      StackTrace trace, String type, GroupingRules rules, Predicate<StackTrace.Frame> isGenerated) {
     Calls calls = Calls.of(trace, rules, isGenerated);
     Ownership own = Ownership.of(calls, type);
     boolean isPanic = Calls.isPanic(trace);

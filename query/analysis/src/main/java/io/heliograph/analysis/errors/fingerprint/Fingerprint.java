@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The group of an exception. Only the ID is the same for all exceptions of a group. Immutable.
@@ -109,7 +108,6 @@ public record Fingerprint(
   }
 
   private boolean startsWith(Fingerprint other) {
-    return other.depth() <= depth()
-        && trail.subList(0, other.depth()).equals(other.trail);
+    return other.depth() <= depth() && trail.subList(0, other.depth()).equals(other.trail);
   }
 }

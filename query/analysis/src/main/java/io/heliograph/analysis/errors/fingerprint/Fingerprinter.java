@@ -1,6 +1,5 @@
 package io.heliograph.analysis.errors.fingerprint;
 
-
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.heliograph.analysis.errors.fingerprint.ParsedException.Earlier;
@@ -66,14 +65,17 @@ public final class Fingerprinter {
               .flatMap(one -> one.chain().stream())
               .flatMap(thrown -> thrown.frames().stream())
               .noneMatch(FrameNames::mayOnlyLookGenerated);
-      Predicate<StackTrace.Frame> wasGenerated = frame -> FrameNames.looksGenerated(frame.function());
+      Predicate<StackTrace.Frame> wasGenerated =
+          frame -> FrameNames.looksGenerated(frame.function());
       CallSite version1 =
           isSame ? version2 : CallSite.of(earlier.orElseThrow(), type, rules, wasGenerated);
       return new Sites(version1, version2, current);
     }
 
     private static CallSite site(Optional<StackTrace> trace, String type, GroupingRules rules) {
-      return trace.map(one -> CallSite.of(one, type, rules, FrameNames::isGenerated)).orElse(CallSite.UNKNOWN);
+      return trace
+          .map(one -> CallSite.of(one, type, rules, FrameNames::isGenerated))
+          .orElse(CallSite.UNKNOWN);
     }
   }
 

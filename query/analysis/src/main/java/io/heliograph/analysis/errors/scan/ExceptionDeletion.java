@@ -125,8 +125,8 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
   }
 
   /**
-   * A frozen rollup can have only the earlier reading of an exception, and can have the
-   * variants of all namesakes under one ID.
+   * A frozen rollup can have only the earlier reading of an exception, and can have the variants of
+   * all namesakes under one ID.
    */
   private static long frozenId(long id, Variant variant, Variants stored) {
     ParsedException exception = variant.exception();

@@ -1,6 +1,5 @@
 package io.heliograph.analysis.errors.scan;
 
-
 import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
@@ -25,8 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /** Reads the exceptions of all shards. Thread-safe. */
 public final class ExceptionReads {
@@ -102,8 +99,7 @@ public final class ExceptionReads {
     long last = sighting.lastUnixNanos();
     TimeRange range = TimeRange.closed(LongMath.saturatedSubtract(last, PROPAGATION_NANOS), last);
     GroupSource source = sighting.source();
-    StackTraceSearch.Request request =
-        new StackTraceSearch.Request(source, range, rulesOf(call));
+    StackTraceSearch.Request request = new StackTraceSearch.Request(source, range, rulesOf(call));
     return shards.all(call, STACK_TRACE, request).values().stream()
         .max(StackTraceSearch.BY_LENGTH)
         .orElse(Bytes.EMPTY)

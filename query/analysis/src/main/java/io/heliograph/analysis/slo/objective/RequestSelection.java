@@ -146,8 +146,8 @@ public record RequestSelection(
   }
 
   /**
-   * Most series have no role, and their kind decides. An SLO that names a kind or an operation also counts nested spans: they may be all
-   * that it has, and then its history continues.
+   * Most series have no role, and their kind decides. An SLO that names a kind or an operation also
+   * counts nested spans: they may be all that it has, and then its history continues.
    */
   private Stream<String> selectors(String metric, String moreMatchers) {
     return kinds.isEmpty()
