@@ -79,7 +79,7 @@ record MonitorState(StateCopy copy) {
   }
 
   private void season() {
-    for (byte trainingCount : copy.bytes(SEASON_SLOTS).array()) {
+    for (byte trainingCount : copy.array(SEASON_SLOTS)) {
       if (trainingCount > 0) {
         copy.bytes(2 * INT);
         copy.bytesSince(3, INT + FLAG); // slow calls, and the change

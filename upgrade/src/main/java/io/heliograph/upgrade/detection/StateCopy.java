@@ -45,21 +45,29 @@ final class StateCopy {
     return out;
   }
 
-  /** Reads bytes without copying them. */
-  ByteBuffer take(int length) {
+  private byte[] read(int length) {
     if (length < 0 || length > in.remaining()) {
       throw new CorruptBytesException("detector state is truncated");
     }
     byte[] bytes = new byte[length];
     in.get(bytes);
-    return ByteBuffer.wrap(bytes);
+    return bytes;
+  }
+
+  /** Reads bytes without copying them. */
+  ByteBuffer take(int length) {
+    return ByteBuffer.wrap(read(length));
   }
 
   /** Copies bytes, and returns them. */
-  ByteBuffer bytes(int length) {
-    ByteBuffer bytes = take(length);
-    out.write(bytes.array());
+  byte[] array(int length) {
+    byte[] bytes = read(length);
+    out.write(bytes);
     return bytes;
+  }
+
+  ByteBuffer bytes(int length) {
+    return ByteBuffer.wrap(array(length));
   }
 
   void zeros(int length) {
@@ -98,7 +106,7 @@ final class StateCopy {
   }
 
   String text() {
-    return new String(bytes(count()).array(), UTF_8);
+    return new String(array(count()), UTF_8);
   }
 
   void texts(int count) {

@@ -44,7 +44,7 @@ public final class StateFiles implements Conversion {
             .ifPresent(steps::add);
       }
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** Empty if the file is current or unusable. Its tenant is then retrained, with a warning. */

@@ -107,9 +107,10 @@ class DocumentShapesTest {
     String json =
         """
         {"incident": {"id": "%s", "updatedUnixNano": "7", "endUnixNano": "6", "closedUnixNano": "9"%s}}
-        """;
+        """
+            .formatted(id, decision);
 
-    Incident incident = incident(json.formatted(id, decision)).getIncident();
+    Incident incident = incident(json).getIncident();
 
     assertThat(incident.getWithoutPartsUnixNano()).isEqualTo(7);
     assertThat(incident.getPartsList())
