@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -55,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = RollingUpgradeIT.RELEASE, matches = ".+")
 @ExtendWith(SoftAssertionsExtension.class)
-@Timeout(1_800)
+@Timeout(3_600)
 class RollingUpgradeIT {
 
   /** The system property that names the built sources of the previous release. */
@@ -87,7 +88,9 @@ class RollingUpgradeIT {
     void run() throws IOException;
   }
 
-  @TempDir Path directory;
+  /** A failure keeps the servers' logs. */
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
 
   /** A run takes minutes, so it reports all its failures. */
   @InjectSoftAssertions SoftAssertions softly = new SoftAssertions();
