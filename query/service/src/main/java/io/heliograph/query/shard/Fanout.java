@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -62,8 +61,6 @@ final class Fanout<Q, R> {
   private final List<Integer> missing = new ArrayList<>();
   private final AtomicLong reservedBytes = new AtomicLong();
   private volatile boolean isStopped;
-  private boolean toleratesUnknownMethod;
-  private boolean isUnknownMethod;
 
   Fanout(Shards shards, Call call, Signature<Q, R> signature, IntFunction<Q> requests) {
     this.shards = shards;
@@ -75,13 +72,6 @@ final class Fanout<Q, R> {
   /** Whether the outcome is decided, so that outstanding requests can be cancelled. */
   boolean isStopped() {
     return isStopped;
-  }
-
-  /** As {@link #run}, but empty, and without a warning, if a shard lacks the method. */
-  Optional<Partials<R>> runIfKnown(Collection<Integer> targets, Local<Q, R> local, Remote remote) {
-    toleratesUnknownMethod = true;
-    Partials<R> partials = run(targets, local, remote);
-    return isUnknownMethod ? Optional.empty() : Optional.of(partials);
   }
 
   /** Runs a query. The first failure cancels the other shards. */
@@ -98,12 +88,8 @@ final class Fanout<Q, R> {
         try {
           results.put(shard, result(task));
         } catch (ShardUnavailableException e) {
-          if (toleratesUnknownMethod && e.reason().endsWith("finish the upgrade")) {
-            isUnknownMethod = true;
-          } else {
-            missing.add(shard);
-            call.shards().missing(shard, e.reason());
-          }
+          missing.add(shard);
+          call.shards().missing(shard, e.reason());
         }
       });
       return partials(results);

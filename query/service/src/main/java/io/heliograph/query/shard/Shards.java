@@ -104,12 +104,6 @@ public final class Shards {
     return on(call, numbers(), method, _ -> request);
   }
 
-  /** As {@link #all}, but empty if a shard does not know the method. */
-  public <Q, R> Optional<Partials<R>> allIfKnown(Call call, ShardCall<Q, R> method, Q request) {
-    Fanout<Q, R> fanout = new Fanout<>(this, call, method.signature(), _ -> request);
-    return fanout.runIfKnown(numbers(), localPart(call, method), remotePart(call, method, fanout));
-  }
-
   /** Runs a call on one shard; empty if the shard is missing. */
   public <Q, R> Optional<R> one(Call call, int shard, ShardCall<Q, R> method, Q request) {
     return on(call, List.of(shard), method, _ -> request).of(shard);
