@@ -268,7 +268,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         () -> backend.backUp().map(DeletionBackups::warning),
         backend.isShared(),
         backend.clock(),
-        backend.limits()::add);
+        backend.limits()::add,
+        backend.upgradeGate());
   }
 
   private static Ingest openIngest(
