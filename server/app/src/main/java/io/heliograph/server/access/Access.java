@@ -86,31 +86,7 @@ public final class Access implements AutoCloseable {
       boolean isShared,
       InstantSource clock,
       Consumer<LimitSource> limits,
-      UpgradeGate upgradeGate) {
-
-    public Dependencies(
-        Path root,
-        IngestLog log,
-        DocumentStore documents,
-        DocumentChanges changes,
-        BooleanSupplier areDocumentsReady,
-        Supplier<Optional<String>> backup,
-        boolean isShared,
-        InstantSource clock,
-        Consumer<LimitSource> limits) {
-      this(
-          root,
-          log,
-          documents,
-          changes,
-          areDocumentsReady,
-          backup,
-          isShared,
-          clock,
-          limits,
-          UpgradeGate.OPEN);
-    }
-  }
+      UpgradeGate upgradeGate) {}
 
   private Access(
       Settings settings,
