@@ -10,18 +10,16 @@ import io.heliograph.metricstore.manifest.SeriesCapacity;
 import java.util.Optional;
 
 /**
- * A server's series capacity as a frame of the log. It is a time frame with a payload: servers of
- * older releases ignore the payload, whereas a new frame kind would stop them during a rolling
- * upgrade.
+ * A server's series capacity, as the payload of a time frame.
  *
  * @param server an ID of the process, or {@link SeriesBudget#SINGLE_SERVER}
- * @param isUpgraded see {@link SeriesBudget#isUpgraded}
+ * @param isExtended see {@link SeriesBudget#isExtended}
  */
-public record CapacityAnnouncement(long server, SeriesCapacity capacity, boolean isUpgraded) {
+public record CapacityAnnouncement(long server, SeriesCapacity capacity, boolean isExtended) {
 
   private static final String TENANT = "_series";
 
-  /** The announcement of a server of this version. */
+  /** An announcement with the extended rules, which is the only kind that a server writes. */
   public CapacityAnnouncement(long server, SeriesCapacity capacity) {
     this(server, capacity, true);
   }
@@ -31,7 +29,7 @@ public record CapacityAnnouncement(long server, SeriesCapacity capacity, boolean
     payload.u64(server);
     payload.varint(capacity.limit());
     payload.varint(capacity.ofHeap());
-    if (isUpgraded) {
+    if (isExtended) {
       payload.u8(1);
     }
     return TimeFrames.frame(TENANT, unixNanos, payload);

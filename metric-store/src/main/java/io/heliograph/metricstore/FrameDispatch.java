@@ -110,6 +110,6 @@ final class FrameDispatch {
     CapacityAnnouncement.in(frame)
         .ifPresentOrElse(
             found -> quotas.announce(found, position),
-            () -> log.spans().endHistory(frame.receivedUnixNanos()));
+            () -> log.spans().resume(frame.receivedUnixNanos()));
   }
 }

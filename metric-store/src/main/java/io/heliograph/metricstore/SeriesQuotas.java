@@ -32,11 +32,11 @@ final class SeriesQuotas {
 
   private static final Logger LOG = LoggerFactory.getLogger(SeriesQuotas.class);
 
-  /** The default limit per tenant of release 064b7a6. */
-  private static final int RELEASED_TENANT_LIMIT = 1_000_000;
+  /** The default limit per tenant under the {@linkplain SeriesBudget#isExtended basic rules}. */
+  private static final int BASIC_TENANT_LIMIT = 1_000_000;
 
-  /** That release writes the parts of a generation to one section, which has at most 1 GiB. */
-  private static final long RELEASED_PART_BYTES_MAX = 900L << 20;
+  /** The limit of a generation's labels under those rules. */
+  private static final long BASIC_PART_BYTES_MAX = 900L << 20;
 
   private static final Limit TOTAL =
       new Limit(
@@ -58,7 +58,7 @@ final class SeriesQuotas {
     int before = log.series().announced().limit();
     long time = log.unixNanos(position.partition());
     var announced =
-        new SeriesBudget.Announced(announcement.capacity(), time, announcement.isUpgraded());
+        new SeriesBudget.Announced(announcement.capacity(), time, announcement.isExtended());
     log.series(log.series().announce(announcement.server(), announced));
     int limit = log.series().announced().limit();
     if (limit != before) {
@@ -74,14 +74,14 @@ final class SeriesQuotas {
   /** The series that a tenant may have in this shard, if the heap has room. Thread-safe. */
   int allowedSeries(String tenant) {
     SeriesBudget budget = log.series();
-    int byDefault = budget.isUpgraded() ? Integer.MAX_VALUE : RELEASED_TENANT_LIMIT;
+    int byDefault = budget.isExtended() ? Integer.MAX_VALUE : BASIC_TENANT_LIMIT;
     return budget.allowance().of(tenant, config.maxSeriesOf(tenant).orElse(byDefault));
   }
 
   SpanCapacity spanCapacity(Tenant tenant) {
     int configured = config.maxSeriesOf(tenant.name()).orElse(Integer.MAX_VALUE);
     return SpanCapacity.of(
-        log.series().isUpgraded() ? Math.min(configured, seriesLimit()) : 0,
+        log.series().isExtended() ? Math.min(configured, seriesLimit()) : 0,
         allowance(tenant, log.series().announced().ofHeap(), Map.of()));
   }
 
@@ -147,14 +147,14 @@ final class SeriesQuotas {
   }
 
   private SeriesLimits limits(String tenant, IntSupplier allowance) {
-    boolean isUpgraded = log.series().isUpgraded();
+    boolean isExtended = log.series().isExtended();
     int ofMetric = config.maxSeriesPerMetric();
     return new SeriesLimits(
         allowedSeries(tenant),
-        ofMetric == SeriesLimits.AUTO && !isUpgraded
+        ofMetric == SeriesLimits.AUTO && !isExtended
             ? SeriesLimits.AUTO_METRIC_LIMIT_MIN
             : ofMetric,
-        isUpgraded ? Long.MAX_VALUE : RELEASED_PART_BYTES_MAX,
+        isExtended ? Long.MAX_VALUE : BASIC_PART_BYTES_MAX,
         allowance);
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *     as unread
  * @param isCut whether a series of a block is only partly inside the range
  * @param warnings why the result is incomplete; empty if it is complete
- * @param metrics usage by metric name; empty from a server of 77075f8
+ * @param metrics usage by metric name
  * @param composite the names of the histograms and summaries, whose points have several parts
  */
 public record SeriesUsage(

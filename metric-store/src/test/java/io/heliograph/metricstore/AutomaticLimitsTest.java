@@ -25,7 +25,7 @@ class AutomaticLimitsTest {
   private int nextId;
 
   @Test
-  void flood_getsHalf_andOnlyTheOldDefaultWhileAnOlderServerRuns() {
+  void flood_getsHalf_andLessUnderTheBasicRules() {
     StoreHarness harness = open(AUTO, AUTO);
     announce(harness, 2, false);
     assertThat(harness.store().seriesUse("a").allowed()).isEqualTo(1_000_000);
@@ -78,9 +78,9 @@ class AutomaticLimitsTest {
     return harness;
   }
 
-  private static void announce(StoreHarness harness, long server, boolean isUpgraded) {
+  private static void announce(StoreHarness harness, long server, boolean isExtended) {
     harness.append(
-        new CapacityAnnouncement(server, CAPACITY, isUpgraded).frame(harness.clock.unixNanos()));
+        new CapacityAnnouncement(server, CAPACITY, isExtended).frame(harness.clock.unixNanos()));
   }
 
   /** Sends new series, and returns how many were accepted. */

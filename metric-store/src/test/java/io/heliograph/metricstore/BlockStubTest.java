@@ -41,7 +41,7 @@ class BlockStubTest {
   }
 
   private byte[] summary() throws IOException {
-    Files.write(path, golden("v3/tenant/" + BLOCK));
+    Files.write(path, golden("v14/tenant/" + BLOCK));
     BlockReader block = BlockReader.open(path, new PageCache(0));
     try {
       return BlockStub.summaryOf(block);
@@ -51,18 +51,15 @@ class BlockStubTest {
   }
 
   private static RemoteObject object(String key) throws IOException {
-    return new RemoteObject(key, golden("v3/tenant/" + BLOCK).length);
+    return new RemoteObject(key, golden("v14/tenant/" + BLOCK).length);
   }
 
   private void write(RemoteObject object, byte[] summary) throws IOException {
     BlockFormat.INSTANCE.writeStub(path, object, new ByteArrayInputStream(summary));
   }
 
-  /**
-   * Earlier versions check the size, then the magic number, then reject any version other than 2.
-   */
   @Test
-  void stub_keepsItsFormat_andItsVersionStopsOlderReleases() throws IOException {
+  void stub_keepsItsFormat() throws IOException {
     write(object("metrics/tenant/block"), summary());
     byte[] stub = Files.readAllBytes(path);
     assertThat(stub).isEqualTo(golden("stub/" + BLOCK));

@@ -202,7 +202,7 @@ class DetectionFeaturesTest {
   }
 
   @Test
-  void instances_inFramesThatRelease064b7a6Reads_haveNoLocations() {
+  void instances_underTheBasicRules_haveNoLocations() {
     seriesLimit = 0;
     sendFromPod("cart-1", "2.0");
     assertThat(closed("traces_spanmetrics_instance_log_duration"))
@@ -284,29 +284,5 @@ class DetectionFeaturesTest {
 
     steps = SpanSteps.decode(golden("v5"));
     requireFeaturesOfCalls();
-  }
-
-  @Test
-  void openStepsOfVersion4_keepTheirFeatures() throws IOException {
-    steps = SpanSteps.decode(golden("v4"));
-    requireFeaturesOfCalls();
-  }
-
-  @Test
-  void openStepsOfVersion3_keepTheirFeatures() throws IOException {
-    steps = SpanSteps.decode(golden("v3"));
-    requireFeaturesOfCalls();
-  }
-
-  @Test
-  void openStepsOfVersion2_keepTheirCounts() throws IOException {
-    steps = SpanSteps.decode(golden("v2"));
-
-    assertThat(closed("traces_spanmetrics_calls"))
-        .hasSize(4)
-        .allMatch(point -> point.endsWith(" 1"));
-    assertThat(closed("traces_service_graph_request"))
-        .containsExactly("{shop,cart} 1", "{cart,database,redis} 1");
-    assertThat(closed("traces_spanmetrics_latency_native")).isEmpty();
   }
 }

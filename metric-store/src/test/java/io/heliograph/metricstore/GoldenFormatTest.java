@@ -21,11 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Golden files of all versions still yield the data that they were written from. */
+/** The golden files still yield the data that they were written from. */
 class GoldenFormatTest {
 
   private static final List<String> FILES =
@@ -34,19 +31,14 @@ class GoldenFormatTest {
   /** The time between the first requests and the last two. */
   private static final Duration AGE = Duration.ofHours(2);
 
-  /**
-   * Version 3 adds a time frame, version 7 a span, and version 8 an allowance. Version 13 has paged
-   * blocks.
-   */
-  @ParameterizedTest
-  @CsvSource({"2, 40", "3, 41", "7, 42", "8, 43", "13, 43"})
-  void files_opened_haveTheirPoints(int version, long frames) throws IOException {
+  @Test
+  void files_opened_haveTheirPoints() throws IOException {
     PointModel expected = new PointModel();
     content().forEach(data -> expected.apply(data, 0, Long.MAX_VALUE));
-    try (MetricStore store = open(version)) {
+    try (MetricStore store = open()) {
       assertThat(StoreHarness.read(store, "tenant", StoreHarness.everything()))
           .isEqualTo(expected.series());
-      assertThat(store.consumer().checkpointedOffset(0)).isEqualTo(frames);
+      assertThat(store.consumer().checkpointedOffset(0)).isEqualTo(43);
       SeriesUsage usage =
           store.usage(TenantScope.all("tenant"), 0, Long.MAX_VALUE, _ -> "", StoreHarness.budget());
       assertThat(usage.services().values())
@@ -55,10 +47,9 @@ class GoldenFormatTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {7, 8})
-  void openStep_closesWithItsSpan(int version) throws IOException {
-    try (MetricStore store = open(version)) {
+  @Test
+  void openStep_closesWithItsSpan() throws IOException {
+    try (MetricStore store = open()) {
       assertThat(StoreHarness.read(store, "spans", StoreHarness.everything())).isEmpty();
       long offset = store.consumer().checkpointedOffset(0);
       for (int seconds = 10; seconds <= 50; seconds += 10) {
@@ -72,18 +63,17 @@ class GoldenFormatTest {
   }
 
   @Test
-  void allowance_ofVersion8_stillLimitsItsTenant() throws IOException {
-    try (MetricStore store = open(8)) {
+  void allowance_stillLimitsItsTenant() throws IOException {
+    try (MetricStore store = open()) {
       assertThat(store.seriesUse("listed").allowed()).isEqualTo(30);
     }
   }
 
-  private MetricStore open(int version) throws IOException {
+  private MetricStore open() throws IOException {
     Path directory = FaultFileSystem.create().path("/metrics");
     Files.createDirectories(directory.resolve("tenant"));
     for (String file : FILES) {
-      try (InputStream golden =
-          getClass().getResourceAsStream("/format/v" + version + "/" + file)) {
+      try (InputStream golden = getClass().getResourceAsStream("/format/v14/" + file)) {
         Files.write(directory.resolve(file), requireNonNull(golden, file).readAllBytes());
       }
     }
@@ -103,7 +93,7 @@ class GoldenFormatTest {
   }
 
   /** Writes what the test reads; for a new version of the format only. */
-  static void write(Path directory, boolean isShard) {
+  static void write(Path directory) {
     StoreHarness harness = new StoreHarness(StoreHarness.CONFIG, () -> directory);
     List<MetricsData> all = content();
     all.subList(0, 38).forEach(data -> harness.send("tenant", data));
@@ -113,9 +103,7 @@ class GoldenFormatTest {
     long now = harness.clock.unixNanos();
     harness.append(
         Spans.frame("spans", now, Spans.of("cart", "", Spans.span("pay", now, Duration.ZERO))));
-    if (isShard) {
-      harness.append(new SeriesAllowance(2, Map.of("listed", 30)).frame(now));
-    }
+    harness.append(new SeriesAllowance(2, Map.of("listed", 30)).frame(now));
     harness.store().checkpoint();
   }
 }

@@ -79,7 +79,7 @@ class LateMetadataTest {
   }
 
   @Test
-  void variants_staySeparate_whileAnOlderServerRuns() {
+  void variants_staySeparate_underTheBasicRules() {
     announce(2, false);
     send("shop", 0, UNTYPED);
     harness.store().checkpoint();
@@ -127,9 +127,9 @@ class LateMetadataTest {
     harness.requireAll();
   }
 
-  private void announce(long server, boolean isUpgraded) {
+  private void announce(long server, boolean isExtended) {
     harness.append(
-        new CapacityAnnouncement(server, SeriesCapacity.UNLIMITED, isUpgraded)
+        new CapacityAnnouncement(server, SeriesCapacity.UNLIMITED, isExtended)
             .frame(harness.clock.unixNanos()));
   }
 

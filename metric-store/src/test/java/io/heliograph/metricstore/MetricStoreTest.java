@@ -691,7 +691,7 @@ class MetricStoreTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"manifest, 30, 2 to 14", "tenant/0000000000000001.block, 20, 2 to 4"})
+  @CsvSource({"manifest, 30, 14", "tenant/0000000000000001.block, 20, 4"})
   void file_ofUnknownVersion_failsStartupAndIsKept(String name, int version, String expected) {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().close();

@@ -19,7 +19,7 @@ import io.heliograph.tracestore.catalogue.ServiceRequests;
 import io.heliograph.tracestore.catalogue.SpanChoice;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.Steps;
-import io.heliograph.tracestore.rollup.ReleasedRollups;
+import io.heliograph.tracestore.rollup.StaleRollups;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
@@ -238,9 +238,9 @@ class RollupsTest {
   }
 
   @Test
-  void wideRollupOfARelease_isRebuiltWithItsNarrowSlices() throws IOException {
+  void staleWideRollup_isRebuiltWithItsNarrowSlices() throws IOException {
     sendManyKeys();
-    ReleasedRollups.dropLargeParts(files.path("/traces"), rollupFiles().getFirst());
+    StaleRollups.rewrite(files.path("/traces"), rollupFiles().getFirst());
     store.reopen();
     assertThat(checkAll()).isZero();
     assertThat(checkSteps(60)).isPositive();

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
-import io.heliograph.base.encoding.ByteInput;
-import io.heliograph.base.encoding.ByteOutput;
-import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
@@ -28,7 +25,7 @@ import io.heliograph.tracestore.dependency.CallSample;
 import io.heliograph.tracestore.dependency.StatementScan;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.Steps;
-import io.heliograph.tracestore.rollup.ReleasedRollups;
+import io.heliograph.tracestore.rollup.StaleRollups;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,8 +44,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The service graph is the same wherever the spans of a call are stored. */
 class ServiceGraphRandomizedTest {
@@ -269,22 +264,15 @@ class ServiceGraphRandomizedTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 5})
-  void olderRollups_serveOnlySpans_untilTheyAreRebuilt_evenIfEvicted(int version)
-      throws IOException {
+  @Test
+  void staleRollups_serveOnlySpans_untilTheyAreRebuilt_evenIfEvicted() throws IOException {
     generate(20);
     sendByService();
     store.rollUp();
     evict();
-    List<Path> rollups = new ArrayList<>(rollupFiles());
-    Path manifest = rollups.removeLast();
-    if (version == 2) {
-      ReleasedRollups.downgrade(files.path("/traces"));
-      Files.delete(manifest);
-    }
-    for (Path file : rollups) {
-      Files.write(file, inVersion(version, Files.readAllBytes(file)));
+    List<Path> rollups = rollupFiles();
+    for (Path file : rollups.subList(0, rollups.size() - 1)) {
+      StaleRollups.rewrite(files.path("/traces"), file);
     }
     store.reopen();
 
@@ -302,50 +290,6 @@ class ServiceGraphRandomizedTest {
     assertThat(check(TimeRange.ALL)).isPositive();
     store.rollUp();
     assertThat(check(TimeRange.ALL)).isZero();
-  }
-
-  @Test
-  void rollupsWithoutCalleeNames_areNotUsedForCalls_untilTheyAreRebuilt() throws IOException {
-    generate(20);
-    sendByService();
-    store.rollUp();
-    List<Path> rollups = rollupFiles();
-    for (Path file : rollups.subList(0, rollups.size() - 1)) {
-      ReleasedRollups.setForm(file, 2);
-    }
-    store.reopen();
-
-    assertThat(check(TimeRange.ALL)).isPositive();
-    store.rollUp();
-    assertThat(check(TimeRange.ALL)).isZero();
-  }
-
-  /** Earlier versions have no flag for namespaces, and version 2 has no generation. */
-  private static byte[] inVersion(int version, byte[] file) {
-    ByteInput in = new ByteInput(file);
-    ByteOutput directory = new ByteOutput(file.length);
-    var _ =
-        new CheckedFile("HGRU", 7)
-            .decode(
-                Path.of("rollup"),
-                in.bytes(in.u32()),
-                fields -> {
-                  directory.varint(fields.varint());
-                  directory.bytes(fields.bytes(2 * Long.BYTES));
-                  long generation = fields.varint();
-                  var _ = fields.u8();
-                  if (version > 2) {
-                    directory.varint(generation);
-                  }
-                  directory.bytes(fields.bytes(fields.remaining()));
-                  return generation;
-                });
-    byte[] checked = new CheckedFile("HGRU", version).encode(directory);
-    ByteOutput out = new ByteOutput(file.length);
-    out.u32(checked.length);
-    out.bytes(checked);
-    out.bytes(in.bytes(in.remaining()));
-    return out.toByteArray();
   }
 
   /** The manifest is the last. */

@@ -7,7 +7,6 @@ import io.heliograph.base.encoding.Decoding;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.ReadableFile;
 import io.heliograph.base.file.UnknownVersionException;
-import io.heliograph.metricstore.block.BlockLayout.Section;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -22,10 +21,9 @@ final class BlockEnds {
   private final ByteBuffer footer;
   private final BlockSummary summary;
 
-  private BlockEnds(Path path, byte[] headerBytes, byte[] footerBytes, long sizeBytes) {
-    header = ByteBuffer.wrap(headerBytes).order(ByteOrder.LITTLE_ENDIAN);
+  private BlockEnds(Path path, ByteBuffer header, byte[] footerBytes, long sizeBytes) {
+    this.header = header;
     footer = ByteBuffer.wrap(footerBytes).order(ByteOrder.LITTLE_ENDIAN);
-    requireHeader(path);
     requireChecksum(path, sizeBytes - BlockLayout.FOOTER_BYTES);
     summary = summary(path, sizeBytes);
   }
@@ -38,37 +36,43 @@ final class BlockEnds {
    */
   static BlockEnds read(ReadableFile file) {
     long size = requireSize(file.path(), file.sizeBytes());
-    byte[] header = new byte[BlockLayout.HEADER_BYTES];
-    file.read(0, header, 0, header.length);
+    ByteBuffer header = header(file.path(), file.read(0, BlockLayout.HEADER_BYTES));
+    UnknownVersionException.check(
+        file.path(), header.getShort(BlockLayout.HEADER_VERSION), BlockLayout.VERSION);
     byte[] footer = new byte[BlockLayout.FOOTER_BYTES];
     file.read(size - footer.length, footer, 0, footer.length);
     return new BlockEnds(file.path(), header, footer, size);
   }
 
-  /** Reads the output of {@link #encode}; fails like {@link #read}. */
+  /**
+   * Reads the output of {@link #encode}. It describes an object, which may have any version.
+   *
+   * @throws CorruptFileException if the bytes are corrupt
+   */
   static BlockEnds decode(Path path, ByteInput in) {
-    byte[] header = in.bytes(BlockLayout.HEADER_BYTES);
+    ByteBuffer header = header(path, in.bytes(BlockLayout.HEADER_BYTES));
     byte[] footer = in.bytes(BlockLayout.FOOTER_BYTES);
     return new BlockEnds(path, header, footer, requireSize(path, in.u64()));
   }
 
   void encode(ByteOutput out) {
-    out.bytes(header.array());
+    out.bytes(header.array(), header.arrayOffset(), BlockLayout.HEADER_BYTES);
     out.bytes(footer.array());
     out.u64(summary.sizeBytes());
   }
 
-  boolean isPaged() {
-    return header.getShort(BlockLayout.HEADER_VERSION) != BlockLayout.UNPAGED_VERSION;
+  /** Whether the block can be read without a conversion. */
+  boolean isCurrent() {
+    return header.getShort(BlockLayout.HEADER_VERSION) == BlockLayout.VERSION;
   }
 
   BlockSummary summary() {
     return summary;
   }
 
-  /** The file offset of a section's frame. */
-  long offset(Section section) {
-    return footer.getLong(BlockLayout.FOOTER_SECTIONS + section.index() * Long.BYTES);
+  /** One of the footer's offsets; see {@link BlockLayout.Section}. */
+  long offset(int section) {
+    return footer.getLong(BlockLayout.FOOTER_SECTIONS + section * Long.BYTES);
   }
 
   private static long requireSize(Path path, long size) {
@@ -78,16 +82,16 @@ final class BlockEnds {
     return size;
   }
 
-  private void requireHeader(Path path) {
+  private static ByteBuffer header(Path path, byte[] bytes) {
+    ByteBuffer header = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     if (header.getInt(0) != BlockLayout.MAGIC) {
       throw new CorruptFileException(path, 0, "wrong magic number (expected: HGMB)");
     }
-    int version = header.getShort(BlockLayout.HEADER_VERSION);
-    UnknownVersionException.check(path, version, BlockLayout.UNPAGED_VERSION, BlockLayout.VERSION);
-    if (version == BlockLayout.STUB_VERSION) {
+    if (header.getShort(BlockLayout.HEADER_VERSION) == BlockLayout.STUB_MARK) {
       throw new CorruptFileException(
           path, BlockLayout.HEADER_VERSION, "file is a stub, not a block");
     }
+    return header;
   }
 
   private void requireChecksum(Path path, long offset) {

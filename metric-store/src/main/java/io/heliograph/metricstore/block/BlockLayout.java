@@ -12,19 +12,16 @@ import io.heliograph.metricstore.codec.Effort;
  *   footer   see the constants
  * </pre>
  */
-final class BlockLayout {
+public final class BlockLayout {
 
-  static final int MAGIC = 0x424D4748;
-  static final int VERSION = 4;
+  public static final int MAGIC = 0x424D4748;
+  public static final int VERSION = 4;
 
-  /** The version with an {@link UnpagedIndex}, which is still read. */
-  static final int UNPAGED_VERSION = 2;
+  /** A {@link BlockStub} has this value in place of the version. */
+  static final int STUB_MARK = 3;
 
-  /** The version of a {@link BlockStub}. Releases without stub support reject it. */
-  static final int STUB_VERSION = 3;
-
-  static final int HEADER_BYTES = 16;
-  static final int HEADER_VERSION = 4;
+  public static final int HEADER_BYTES = 16;
+  public static final int HEADER_VERSION = 4;
   static final int HEADER_KIND = 6;
   static final int HEADER_SEQUENCE = 8;
 
@@ -50,11 +47,11 @@ final class BlockLayout {
   static final int FOOTER_EXEMPLAR_COUNT = 28;
 
   /** Per section: u64 offset of its frame. */
-  static final int FOOTER_SECTIONS = 32;
+  public static final int FOOTER_SECTIONS = 32;
 
-  static final int FOOTER_CRC = FOOTER_SECTIONS + SECTION_COUNT * 8;
+  public static final int FOOTER_CRC = FOOTER_SECTIONS + SECTION_COUNT * 8;
   static final int FOOTER_MAGIC = FOOTER_CRC + 4;
-  static final int FOOTER_BYTES = FOOTER_MAGIC + 4;
+  public static final int FOOTER_BYTES = FOOTER_MAGIC + 4;
 
   private BlockLayout() {}
 
@@ -64,19 +61,11 @@ final class BlockLayout {
   }
 
   /** The offsets in the footer. Unused ones are 0. */
-  enum Section {
-    /** The end of the pages, in all versions. */
+  public enum Section {
+    /** The end of the pages. */
     INDEX(0),
     /** The root of the {@link IndexLayout}. */
     ROOT(1),
-    /** Version 2: the parts; in an increment, only the new parts and new series. */
-    PARTS(0),
-    /** Version 2: one row per series. */
-    SERIES(1),
-    /** Version 2: the terms of parts; empty in an increment. */
-    TERMS(2),
-    /** Version 2: the locations of pages and time columns. */
-    PAGES(3),
     /** One row per exemplar. */
     EXEMPLARS(4);
 
@@ -86,7 +75,7 @@ final class BlockLayout {
       this.index = index;
     }
 
-    int index() {
+    public int index() {
       return index;
     }
   }

@@ -1,7 +1,6 @@
 package io.heliograph.metricstore.block;
 
 import io.heliograph.base.encoding.ByteInput;
-import io.heliograph.base.encoding.Checksum;
 import io.heliograph.base.encoding.Decoding;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.ReadableFile;
@@ -11,21 +10,17 @@ import io.heliograph.metricstore.block.BlockLayout.Section;
 import io.heliograph.metricstore.block.IndexLayout.Bytes;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.paged.ByteTable;
-import io.heliograph.metricstore.paged.CompressedFrames;
-import io.heliograph.metricstore.paged.FrameSource;
 import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Reference-counted: the store holds one reference, and each read of the block holds another.
  * Releasing the last reference closes the file and, if requested, deletes it. Thread-safe.
  */
-public final class BlockReader implements FrameSource {
+public final class BlockReader {
 
   /** Enough for the current page of each table, and for the locations of time columns. */
   private static final long SEQUENTIAL_CACHE_BYTES = 2 << 20;
@@ -44,7 +39,9 @@ public final class BlockReader implements FrameSource {
   private final ReadableFile file;
   private final BlockSummary summary;
   private final BlockEnds ends;
+  private final BlockFrames stored;
   private final @Nullable RemoteObject remote;
+  private final RemoteObjects objects;
   private final AtomicInteger references = new AtomicInteger(1);
 
   private final PageCache cache;
@@ -54,6 +51,11 @@ public final class BlockReader implements FrameSource {
   /** Finds an index that the cache has evicted while a read still holds it. */
   private volatile WeakReference<@Nullable BlockIndex> lastIndex = new WeakReference<>(null);
 
+  /** An object after its conversion. Its sections are in memory, so only an index holds it. */
+  private WeakReference<@Nullable BlockFrames> converted = new WeakReference<>(null);
+
+  private final Object conversionLock = new Object();
+
   /** The rows that have exemplars, once known. The set is small, so it outlives the index. */
   private volatile @Nullable BitSet exemplarRows;
 
@@ -61,11 +63,17 @@ public final class BlockReader implements FrameSource {
   private volatile boolean isLeftUnmerged;
 
   private BlockReader(
-      ReadableFile file, BlockEnds ends, @Nullable RemoteObject remote, PageCache cache) {
+      ReadableFile file,
+      BlockEnds ends,
+      @Nullable RemoteObject remote,
+      RemoteObjects objects,
+      PageCache cache) {
     this.file = file;
     this.summary = ends.summary();
     this.ends = ends;
+    this.stored = new BlockFrames(file, ends);
     this.remote = remote;
+    this.objects = objects;
     this.cache = cache;
     index = cache.slots(1, _ -> sharedIndex());
     exemplarIndex = cache.slots(1, _ -> loadExemplarIndex(true));
@@ -99,7 +107,7 @@ public final class BlockReader implements FrameSource {
   private static BlockReader open(ReadableFile file, RemoteObjects objects, PageCache cache) {
     Optional<BlockStub> stub = BlockStub.read(file);
     if (stub.isEmpty()) {
-      return new BlockReader(file, BlockEnds.read(file), null, cache);
+      return new BlockReader(file, BlockEnds.read(file), null, objects, cache);
     }
     file.close();
     return of(stub.get(), file.path(), objects, cache);
@@ -112,20 +120,10 @@ public final class BlockReader implements FrameSource {
 
   /** Opens the block for the stub at {@code path}. */
   public static BlockReader of(BlockStub stub, Path path, RemoteObjects objects, PageCache cache) {
-    return new BlockReader(objects.open(stub.object(), path), stub.ends(), stub.object(), cache);
+    return new BlockReader(
+        objects.open(stub.object(), path), stub.ends(), stub.object(), objects, cache);
   }
 
-  private static ByteBuffer read(ReadableFile file, long position, int length) {
-    return ByteBuffer.wrap(bytes(file, position, length)).order(ByteOrder.LITTLE_ENDIAN);
-  }
-
-  private static byte[] bytes(ReadableFile file, long position, int length) {
-    byte[] bytes = new byte[length];
-    file.read(position, bytes, 0, length);
-    return bytes;
-  }
-
-  @Override
   public Path path() {
     return file.path();
   }
@@ -159,47 +157,22 @@ public final class BlockReader implements FrameSource {
 
   /** The size of the sections, which hold no points. */
   public long sectionBytes() {
-    return summary.sizeBytes() - ends.offset(Section.INDEX);
+    return stored.sectionBytes();
   }
 
-  /** Reads the payload of the frame at {@code offset} and verifies its checksum. */
-  @Override
-  public byte[] frame(long offset) {
-    return frame(offset, byte[]::new).array();
-  }
-
-  /**
-   * Reads and verifies a frame's payload into an array that may be longer than the payload.
-   *
-   * @param arrays returns an array of at least the given length
-   */
-  ByteBuffer frame(long offset, IntFunction<byte[]> arrays) {
-    long end = summary.sizeBytes() - BlockLayout.FOOTER_BYTES;
-    if (offset < BlockLayout.HEADER_BYTES || offset > end - BlockLayout.FRAME_HEADER_BYTES) {
-      throw new CorruptFileException(path(), offset, "frame offset is out of bounds");
+  /** The frames in the current format. An evicted block may need a conversion for that. */
+  BlockFrames frames() {
+    if (ends.isCurrent()) {
+      return stored;
     }
-    ByteBuffer header = read(file, offset, BlockLayout.FRAME_HEADER_BYTES);
-    int length = header.getInt(0);
-    if (length < 0
-        || length > BlockLayout.FRAME_BYTES_MAX
-        || length > end - offset - BlockLayout.FRAME_HEADER_BYTES) {
-      throw new CorruptFileException(path(), offset, "invalid frame length: " + length);
+    synchronized (conversionLock) {
+      BlockFrames frames = converted.get();
+      if (frames == null) {
+        frames = BlockFrames.of(objects.converted(file));
+        converted = new WeakReference<>(frames);
+      }
+      return frames;
     }
-    byte[] payload = arrays.apply(length);
-    file.read(offset + BlockLayout.FRAME_HEADER_BYTES, payload, 0, length);
-    if (header.getInt(4) != Checksum.of(payload, 0, length)) {
-      throw new CorruptFileException(path(), offset, "frame checksum mismatch");
-    }
-    return ByteBuffer.wrap(payload, 0, length);
-  }
-
-  /** Reads, verifies and decompresses the payload of the frame at {@code offset}. */
-  byte[] compressedFrame(long offset) {
-    return decode(offset, () -> CompressedFrames.decompress(frame(offset)));
-  }
-
-  ByteInput section(Section section) {
-    return new ByteInput(compressedFrame(ends.offset(section)));
   }
 
   /** The index, with its pages in the store's cache. */
@@ -222,10 +195,10 @@ public final class BlockReader implements FrameSource {
   }
 
   BlockIndex openIndex(PageCache pages) {
+    BlockFrames frames = frames();
+    long heldBytes = frames.equals(stored) ? 0 : frames.sectionBytes();
     return new BlockIndex(
-        ends.isPaged()
-            ? IndexTables.open(this, ends.offset(Section.ROOT), pages)
-            : UnpagedIndex.convert(this, pages));
+        IndexTables.open(frames, frames.offset(Section.ROOT.index()), heldBytes, pages));
   }
 
   /** The exemplars, from memory or from the file. */
@@ -239,10 +212,7 @@ public final class BlockReader implements FrameSource {
    * @param withTraces whether to load trace IDs and exemplar timestamps; see {@link ExemplarIndex}
    */
   ExemplarIndex loadExemplarIndex(boolean withTraces) {
-    ExemplarIndex loaded =
-        decode(
-            ends.offset(Section.EXEMPLARS),
-            () -> new ExemplarIndex(section(Section.EXEMPLARS), withTraces));
+    ExemplarIndex loaded = decodeExemplars(in -> new ExemplarIndex(in, withTraces));
     if (exemplarRows == null) {
       exemplarRows = loaded.seriesRows();
     }
@@ -253,9 +223,13 @@ public final class BlockReader implements FrameSource {
   ExemplarIndex.Places exemplarPlaces() {
     return summary.exemplarCount() == 0
         ? new ExemplarIndex.Places(new long[0], new int[0])
-        : decode(
-            ends.offset(Section.EXEMPLARS),
-            () -> ExemplarIndex.Places.decode(new VectorDecoder(), section(Section.EXEMPLARS)));
+        : decodeExemplars(in -> ExemplarIndex.Places.decode(new VectorDecoder(), in));
+  }
+
+  private <T> T decodeExemplars(Function<ByteInput, T> decoder) {
+    BlockFrames frames = frames();
+    long offset = frames.offset(Section.EXEMPLARS.index());
+    return decode(offset, () -> decoder.apply(new ByteInput(frames.compressedFrame(offset))));
   }
 
   /** False if a series' row is known to have no exemplars. */
@@ -266,11 +240,6 @@ public final class BlockReader implements FrameSource {
 
   /** Visits the definitions that an increment adds to its generation, in consecutive pieces. */
   public void forEachDefinitions(Consumer<Definitions> visitor) {
-    if (!ends.isPaged()) {
-      visitor.accept(
-          decode(ends.offset(Section.PARTS), () -> Definitions.decode(section(Section.PARTS))));
-      return;
-    }
     ByteTable pieces = uncachedIndex().tables.table(Bytes.DEFINITIONS);
     for (int entry = 0; entry < pieces.size(); entry++) {
       ByteInput piece = pieces.value(entry);
@@ -289,12 +258,7 @@ public final class BlockReader implements FrameSource {
    * @throws CorruptFileException at the first corruption
    */
   public void verify() {
-    BlockEnds.read(file);
-    long end = summary.sizeBytes() - BlockLayout.FOOTER_BYTES;
-    long at = BlockLayout.HEADER_BYTES;
-    while (at < end) {
-      at += BlockLayout.FRAME_HEADER_BYTES + frame(at).length;
-    }
+    frames().verify();
     uncachedIndex().load(Long.MAX_VALUE);
     loadExemplarIndex(true);
     if (summary.kind() == BlockKind.INCREMENT) {

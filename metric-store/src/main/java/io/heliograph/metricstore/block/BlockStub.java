@@ -23,7 +23,7 @@ import java.util.Optional;
  *
  * <pre>
  *   summary  header | footer | u64 size of the block | u32 crc32c of all before
- *   stub     u32 magic "HGMB" | u16 version | u16 kind | header | footer | u64 size of the block |
+ *   stub     u32 magic "HGMB" | u16 mark | u16 kind | header | footer | u64 size of the block |
  *            key | u32 crc32c of all before
  * </pre>
  */
@@ -34,9 +34,9 @@ public final class BlockStub {
   private static final int KEY_BYTES_MAX = 1_024;
   private static final int BYTES_MAX = PREFIX_BYTES + SUMMARY_BYTES + KEY_BYTES_MAX;
 
-  /** The version and kind, which follow the magic number. */
-  private static final int VERSION_AND_KIND =
-      BlockLayout.STUB_VERSION | BlockKind.SEALED.code() << Short.SIZE;
+  /** The mark and the kind, which follow the magic number. */
+  private static final int MARK_AND_KIND =
+      BlockLayout.STUB_MARK | BlockKind.SEALED.code() << Short.SIZE;
 
   private final RemoteObject object;
   private final BlockEnds ends;
@@ -95,7 +95,7 @@ public final class BlockStub {
   }
 
   private static boolean isStub(ByteInput prefix) {
-    return prefix.u32() == BlockLayout.MAGIC && (short) prefix.u32() == BlockLayout.STUB_VERSION;
+    return prefix.u32() == BlockLayout.MAGIC && (short) prefix.u32() == BlockLayout.STUB_MARK;
   }
 
   private static byte[] readPrefix(ReadableFile file, int length) {
@@ -158,7 +158,7 @@ public final class BlockStub {
   public void write(Path path) throws IOException {
     ByteOutput out = new ByteOutput(BYTES_MAX);
     out.u32(BlockLayout.MAGIC);
-    out.u32(VERSION_AND_KIND);
+    out.u32(MARK_AND_KIND);
     ends.encode(out);
     out.bytes(object.key().getBytes(ISO_8859_1));
     // Delete any leftover temporary file: after a failed fsync, it must not be fsynced again.

@@ -83,7 +83,7 @@ final class ChunkPages {
     // The array is overwritten even if the page turns out to be corrupt.
     current.number = -1;
     current.offset = index.pageOffset(number);
-    current.length = block.frame(current.offset, this::reserve).limit();
+    current.length = block.frames().frame(current.offset, this::reserve).limit();
     current.number = number;
     onRead.accept(current.length);
   }

@@ -7,7 +7,7 @@ import io.heliograph.metricstore.index.PartKind;
  * location of each table, in the order of the constants below. A table that a kind of block does
  * not use is empty.
  */
-final class IndexLayout {
+public final class IndexLayout {
 
   // The int columns of CHUNKS and TIME_COLUMNS.
   static final int PAGE = 0;
@@ -25,7 +25,7 @@ final class IndexLayout {
   private IndexLayout() {}
 
   /** The tables of numbers. */
-  enum Numbers {
+  public enum Numbers {
     /** By page of chunks or time columns: its offset, and that of its summaries or 0. */
     PAGES(0, 2),
     /** By time column: its page, position in the page, and number of timestamps. */
@@ -53,7 +53,7 @@ final class IndexLayout {
   }
 
   /** The tables of keys and values. */
-  enum Bytes {
+  public enum Bytes {
     /** Increment: the values are consecutive {@link Definitions}. */
     DEFINITIONS(false),
     /** Sealed: the keys are the parts, sorted by kind and then by their bytes. */

@@ -9,7 +9,6 @@ import io.heliograph.metricstore.block.IndexLayout.Numbers;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.paged.ByteTable;
 import io.heliograph.metricstore.paged.FrameSource;
-import io.heliograph.metricstore.paged.MemoryFrames;
 import io.heliograph.metricstore.paged.NumberTable;
 import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.paged.PagedTable;
@@ -32,7 +31,7 @@ final class IndexTables {
   private final List<PagedTable<?>> all = new ArrayList<>();
   private final long sizeBytes;
 
-  private IndexTables(ByteInput root, FrameSource file, PageCache cache) {
+  private IndexTables(ByteInput root, FrameSource file, long heldBytes, PageCache cache) {
     for (int kind = 0; kind < PartKind.COUNT; kind++) {
       firstParts[kind + 1] = Math.addExact(firstParts[kind], root.size());
     }
@@ -44,17 +43,17 @@ final class IndexTables {
     }
     all.addAll(numbers.values());
     all.addAll(bytes.values());
-    sizeBytes =
-        OBJECT_BYTES
-            + all.stream().mapToLong(PagedTable::directoryBytes).sum()
-            + (file instanceof MemoryFrames frames ? frames.sizeBytes() : 0);
+    sizeBytes = OBJECT_BYTES + all.stream().mapToLong(PagedTable::directoryBytes).sum() + heldBytes;
   }
 
-  static IndexTables open(FrameSource file, long rootOffset, PageCache cache) {
+  /**
+   * @param heldBytes the memory of {@code file}
+   */
+  static IndexTables open(FrameSource file, long rootOffset, long heldBytes, PageCache cache) {
     return Decoding.at(
         file.path(),
         rootOffset,
-        () -> new IndexTables(new ByteInput(file.frame(rootOffset)), file, cache));
+        () -> new IndexTables(new ByteInput(file.frame(rootOffset)), file, heldBytes, cache));
   }
 
   NumberTable table(Numbers table) {

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the tables of an {@link IndexLayout}. Confined to one thread. */
-final class IndexWriter {
+public final class IndexWriter {
 
   private final Map<Numbers, NumberTableWriter> numbers = new EnumMap<>(Numbers.class);
   private final Map<Bytes, ByteTableWriter> bytes = new EnumMap<>(Bytes.class);
   private final int[] partCounts = new int[PartKind.COUNT];
   private int numberCount;
 
-  IndexWriter(Spill spill, Effort effort) {
+  public IndexWriter(Spill spill, Effort effort) {
     int level = BlockLayout.level(effort);
     VectorEncoder encoder = new VectorEncoder(effort);
     for (Numbers table : Numbers.values()) {
@@ -39,21 +39,21 @@ final class IndexWriter {
     }
   }
 
-  NumberTableWriter table(Numbers table) {
+  public NumberTableWriter table(Numbers table) {
     return requireNonNull(numbers.get(table));
   }
 
-  ByteTableWriter table(Bytes table) {
+  public ByteTableWriter table(Bytes table) {
     return requireNonNull(bytes.get(table));
   }
 
   /** Appends the chunk of the next row. */
-  void addChunk(long page, long position, long count, long firstTime, long lastTime) {
+  public void addChunk(long page, long position, long count, long firstTime, long lastTime) {
     table(Numbers.CHUNKS).add(page, position, count, firstTime, lastTime - firstTime);
   }
 
   /** Appends the series number of an increment's next row. */
-  void addNumber(int number) {
+  public void addNumber(int number) {
     table(Numbers.NUMBERS).add(number);
     numberCount = Math.max(numberCount, number + 1);
   }
@@ -65,7 +65,7 @@ final class IndexWriter {
   }
 
   /** Derives the lookups of rows, writes all tables, and returns the offset of their root. */
-  long finish(FrameSink file) {
+  public long finish(FrameSink file) {
     addRowsOfNumbers();
     ByteOutput root = new ByteOutput(128);
     for (int kind = 0; kind < PartKind.COUNT; kind++) {

@@ -320,7 +320,8 @@ public final class PointScan {
       if (cached != null) {
         return cached;
       }
-      byte[] payload = isCompressed ? block.compressedFrame(offset) : block.frame(offset);
+      byte[] payload =
+          isCompressed ? block.frames().compressedFrame(offset) : block.frames().frame(offset);
       countPage(payload.length);
       if (payloads.size() == max) {
         sizeBytes -= payloads.pollFirstEntry().getValue().length;

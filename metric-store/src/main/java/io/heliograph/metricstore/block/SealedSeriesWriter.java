@@ -16,14 +16,14 @@ import java.util.BitSet;
  * that were deleted or are in another block. So the series wait in the spill until the used parts
  * are known. If those are 2, 5 and 9, they get the ordinals 0, 1 and 2.
  */
-final class SealedSeriesWriter {
+public final class SealedSeriesWriter {
 
   private final Spill spill;
   private final NumberTableWriter waiting;
   private final BitSet[] used = new BitSet[PartKind.COUNT];
   private final long[] entry = new long[PartKind.COUNT];
 
-  SealedSeriesWriter(Spill spill) {
+  public SealedSeriesWriter(Spill spill) {
     this.spill = spill;
     waiting =
         new NumberTableWriter(
@@ -31,7 +31,7 @@ final class SealedSeriesWriter {
     Arrays.setAll(used, _ -> new BitSet());
   }
 
-  void add(int[] ordinals) {
+  public void add(int[] ordinals) {
     for (int kind = 0; kind < PartKind.COUNT; kind++) {
       used[kind].set(ordinals[kind]);
       entry[kind] = ordinals[kind];
@@ -39,7 +39,7 @@ final class SealedSeriesWriter {
     waiting.add(entry);
   }
 
-  void finish(BlockWriter.PartSource parts, IndexWriter index) {
+  public void finish(BlockWriter.PartSource parts, IndexWriter index) {
     int[][] renumbered = new int[PartKind.COUNT][];
     for (PartKind kind : PartKind.all()) {
       renumbered[kind.index()] = putParts(kind, parts, index);

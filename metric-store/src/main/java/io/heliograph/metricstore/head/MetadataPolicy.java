@@ -2,7 +2,7 @@ package io.heliograph.metricstore.head;
 
 /** The treatment of a Prometheus sample whose series exists with other metadata. */
 public enum MetadataPolicy {
-  /** It starts a second series, as in release 064b7a6. */
+  /** It starts a second series. */
   SEPARATE,
   /**
    * It joins the series, which keeps its metadata. If both have metadata, it starts a second series

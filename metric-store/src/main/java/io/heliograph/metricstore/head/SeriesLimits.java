@@ -50,7 +50,7 @@ public final class SeriesLimits {
   /** As a limit per metric: it follows from the tenant's limits. */
   public static final int AUTO = 0;
 
-  /** The lowest automatic limit per metric, and the default of release 064b7a6. */
+  /** The lowest automatic limit per metric, and the default under the basic rules. */
   public static final int AUTO_METRIC_LIMIT_MIN = 100_000;
 
   private final int tenantLimit;

@@ -9,7 +9,6 @@ import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.deletion.RuleCompiler;
 import io.heliograph.metricstore.deletion.SeriesRules;
-import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.storage.filter.FilterCodec;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
@@ -24,39 +23,6 @@ import java.util.TreeMap;
 
 /** Encodes the manifest's payload; {@code docs/format/metric-manifest.md} describes the fields. */
 final class ManifestCodec {
-
-  /** The only version that is written. */
-  static final int VERSION = 14;
-
-  /** The first version with upgraded servers and fixed metadata. */
-  private static final int WITH_UPGRADES = 13;
-
-  /** The first version with late spans and dropped points. */
-  private static final int WITH_OMISSIONS = 12;
-
-  /** The first version with retention rules. */
-  private static final int WITH_RULES = 11;
-
-  /** The first version with backfills and the history of series limits. */
-  private static final int WITH_BACKFILLS = 10;
-
-  /** The first version with the digests of recent requests. */
-  private static final int WITH_RETRIES = 9;
-
-  /** The first version with a shard's series allowance. */
-  private static final int WITH_ALLOWANCE = 8;
-
-  /** The first version with the series budget. */
-  private static final int WITH_SERIES = 6;
-
-  /** The first version with postponed days. */
-  private static final int WITH_POSTPONED = 5;
-
-  /** The oldest readable version. It has neither frame ranges nor the log's time. */
-  static final int OLDEST_VERSION = 2;
-
-  /** The first version with the open steps of span metrics. */
-  private static final int WITH_SPANS = 4;
 
   private static final int CORRUPT = 0x80;
 
@@ -89,7 +55,6 @@ final class ManifestCodec {
     out.byteString(manifest.log().spans().unsafeArray());
     encodePostponed(manifest.postponed(), out);
     manifest.log().series().encode(out);
-    manifest.log().series().allowance().encode(out);
     out.byteString(manifest.log().retries().unsafeArray());
     out.byteString(manifest.log().backfills().unsafeArray());
     out.byteString(manifest.log().limits().unsafeArray());
@@ -137,28 +102,20 @@ final class ManifestCodec {
     deletion.rules().ifPresent(rules -> rules.rules().encode(out));
   }
 
-  static Manifest decode(int version, ByteInput in, RuleCompiler compiler) {
+  static Manifest decode(ByteInput in, RuleCompiler compiler) {
     Map<Integer, Long> positions = new TreeMap<>();
     for (int i = in.size(); i > 0; i--) {
       int partition = in.size();
       positions.put(partition, in.varint());
     }
     Manifest.Numbers numbers = new Manifest.Numbers(in.varint(), in.varint(), in.varint());
-    // Version 2 has no frame ranges, so treat all of them as ended.
-    FrameRange before = new FrameRange(0, 0, positions.getOrDefault(0, 0L), 0);
     List<BlockEntry> blocks = new ArrayList<>();
     for (int i = in.size(); i > 0; i--) {
-      BlockEntry block = decodeBlock(in, before);
-      blocks.add(version == OLDEST_VERSION ? block : block.of(decodeFrames(in)));
+      blocks.add(decodeBlock(in));
     }
     List<PointDeletion> deletions = new ArrayList<>();
     for (int i = in.size(); i > 0; i--) {
-      deletions.add(decodeDeletion(version, in, compiler));
-    }
-    if (version == OLDEST_VERSION) {
-      LogState log =
-          new LogState(positions, tenants(blocks), new ConsumerLogState(), SpanSteps.HISTORY);
-      return new Manifest(log, numbers, 0, blocks, deletions);
+      deletions.add(decodeDeletion(in, compiler));
     }
     long settledWindow = in.varint();
     Map<String, Long> tenants = new HashMap<>();
@@ -166,21 +123,16 @@ final class ManifestCodec {
       tenants.put(tenant(in), in.u64());
     }
     ConsumerLogState followed = ConsumerLogState.decode(in);
-    Bytes spans = version < WITH_SPANS ? SpanSteps.HISTORY : Bytes.copyOf(in.byteString());
-    Map<TenantDay, Long> postponed = version < WITH_POSTPONED ? Map.of() : decodePostponed(in);
-    SeriesBudget series =
-        version < WITH_SERIES
-            ? SeriesBudget.NONE
-            : SeriesBudget.decode(in, version >= WITH_UPGRADES);
-    series = version < WITH_ALLOWANCE ? series : series.with(SeriesAllowance.decode(in));
-    Bytes retries = version < WITH_RETRIES ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
-    Bytes backfills = version < WITH_BACKFILLS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
-    Bytes limits = version < WITH_BACKFILLS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
-    RetentionState retention =
-        version < WITH_RULES ? RetentionState.NONE : RetentionState.decode(in);
-    Bytes omissions = version < WITH_OMISSIONS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
+    Bytes spans = Bytes.copyOf(in.byteString());
+    Map<TenantDay, Long> postponed = decodePostponed(in);
+    SeriesBudget series = SeriesBudget.decode(in);
+    Bytes retries = Bytes.copyOf(in.byteString());
+    Bytes backfills = Bytes.copyOf(in.byteString());
+    Bytes limits = Bytes.copyOf(in.byteString());
+    RetentionState retention = RetentionState.decode(in);
+    Bytes omissions = Bytes.copyOf(in.byteString());
     Set<String> fixedMetadata = new HashSet<>();
-    for (int i = version < WITH_UPGRADES ? 0 : in.count(); i > 0; i--) {
+    for (int i = in.count(); i > 0; i--) {
       fixedMetadata.add(tenant(in));
     }
     LogState log =
@@ -207,15 +159,7 @@ final class ManifestCodec {
     return postponed;
   }
 
-  /** Version 2 knows only the tenants that have blocks. */
-  private static Map<String, Long> tenants(List<BlockEntry> blocks) {
-    Map<String, Long> tenants = new HashMap<>();
-    blocks.forEach(
-        block -> tenants.merge(block.tenant(), block.greatestTimeUnixNanos(), Math::max));
-    return tenants;
-  }
-
-  private static BlockEntry decodeBlock(ByteInput in, FrameRange frames) {
+  private static BlockEntry decodeBlock(ByteInput in) {
     String tenant = tenant(in);
     int kind = in.u8();
     long file = in.varint();
@@ -224,27 +168,26 @@ final class ManifestCodec {
     long leastTime = in.u64();
     long greatestTime = in.u64();
     long sequence = in.varint();
+    long sizeBytes = in.varint();
+    long pointCount = in.varint();
+    long cleanSequence = in.varint();
     return new BlockEntry(
         tenant,
         BlockKind.of(kind & ~CORRUPT),
         file,
         generation,
         rank,
-        frames,
+        new FrameRange(in.size(), in.varint(), in.varint(), in.u64()),
         leastTime,
         greatestTime,
         sequence,
-        in.varint(),
-        in.varint(),
-        in.varint(),
+        sizeBytes,
+        pointCount,
+        cleanSequence,
         (kind & CORRUPT) != 0);
   }
 
-  private static FrameRange decodeFrames(ByteInput in) {
-    return new FrameRange(in.size(), in.varint(), in.varint(), in.u64());
-  }
-
-  private static PointDeletion decodeDeletion(int version, ByteInput in, RuleCompiler compiler) {
+  private static PointDeletion decodeDeletion(ByteInput in, RuleCompiler compiler) {
     String tenant = tenant(in);
     long sequence = in.varint();
     long start = in.u64();
@@ -255,8 +198,8 @@ final class ManifestCodec {
         FilterCodec.decode(in),
         start,
         end,
-        version == OLDEST_VERSION ? 0 : in.u64(),
-        version < WITH_RULES || in.u8() == 0
+        in.u64(),
+        in.u8() == 0
             ? Optional.empty()
             : Optional.of(new PointDeletion.Rules(SeriesRules.decode(in), compiler)));
   }

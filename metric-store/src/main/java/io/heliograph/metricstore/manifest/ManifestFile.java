@@ -21,8 +21,10 @@ public final class ManifestFile {
    *   u32 magic "HGMM" | u32 version | u32 length of the payload | u32 crc32c of the payload | payload
    */
 
+  public static final int VERSION = 14;
+  public static final int MAGIC = 0x4D4D4748;
+
   private static final String NAME = "manifest";
-  private static final int MAGIC = 0x4D4D4748;
   private static final int HEADER_BYTES = 16;
 
   private final Path path;
@@ -68,32 +70,34 @@ public final class ManifestFile {
   public void publish(Manifest manifest) {
     ByteOutput payload = new ByteOutput(1 << 12);
     ManifestCodec.encode(manifest, payload);
-    ByteOutput out = new ByteOutput(HEADER_BYTES + payload.length());
-    out.u32(MAGIC);
-    out.u32(ManifestCodec.VERSION);
-    out.u32(payload.length());
-    out.u32(Checksum.of(payload.array(), 0, payload.length()));
-    out.bytes(payload);
     try {
       // Delete any leftover temporary file: after a failed fsync, it must not be fsynced again.
       Files.deleteIfExists(path.resolveSibling(NAME + DurableFiles.TEMPORARY_SUFFIX));
-      DurableFiles.writeAtomically(path, ByteBuffer.wrap(out.array(), 0, out.length()));
+      DurableFiles.writeAtomically(path, ByteBuffer.wrap(withHeader(payload)));
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot write metric store manifest: " + path, e);
     }
   }
 
+  /** The file's bytes for an encoded manifest. */
+  public static byte[] withHeader(ByteOutput payload) {
+    ByteOutput out = new ByteOutput(HEADER_BYTES + payload.length());
+    out.u32(MAGIC);
+    out.u32(VERSION);
+    out.u32(payload.length());
+    out.u32(Checksum.of(payload.array(), 0, payload.length()));
+    out.bytes(payload);
+    return out.toByteArray();
+  }
+
   private Manifest decode(byte[] bytes, RuleCompiler compiler) {
     ByteInput in = new ByteInput(bytes);
     require(0, "magic", in.u32(), MAGIC);
-    int version = in.u32();
-    UnknownVersionException.check(
-        path, version, ManifestCodec.OLDEST_VERSION, ManifestCodec.VERSION);
+    UnknownVersionException.check(path, in.u32(), VERSION);
     require(8, "payload length", in.u32(), bytes.length - HEADER_BYTES);
     int checksum = Checksum.of(bytes, HEADER_BYTES, bytes.length - HEADER_BYTES);
     require(12, "checksum", in.u32(), checksum);
-    Manifest manifest = ManifestCodec.decode(version, in, compiler);
-    // The version has no checksum, and newer versions only append fields, so check the length.
+    Manifest manifest = ManifestCodec.decode(in, compiler);
     require(4, "bytes after the payload", in.remaining(), 0);
     return manifest;
   }

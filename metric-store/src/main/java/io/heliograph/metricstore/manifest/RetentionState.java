@@ -44,7 +44,7 @@ public record RetentionState(Map<String, TenantRetention> tenants) {
     });
   }
 
-  static RetentionState decode(ByteInput in) {
+  public static RetentionState decode(ByteInput in) {
     Map<String, TenantRetention> tenants = new TreeMap<>();
     for (int i = in.count(); i > 0; i--) {
       tenants.put(in.string(), TenantRetention.decode(in));

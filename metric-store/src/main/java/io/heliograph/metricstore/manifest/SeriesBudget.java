@@ -42,9 +42,9 @@ public record SeriesBudget(
   /**
    * A server's capacity, and the log's time when it was announced.
    *
-   * @param isUpgraded whether the server is newer than release 064b7a6
+   * @param isExtended see {@link SeriesBudget#isExtended}
    */
-  public record Announced(SeriesCapacity capacity, long unixNanos, boolean isUpgraded) {}
+  public record Announced(SeriesCapacity capacity, long unixNanos, boolean isExtended) {}
 
   public SeriesBudget {
     servers = ImmutableSortedMap.copyOf(servers);
@@ -80,11 +80,12 @@ public record SeriesBudget(
   }
 
   /**
-   * Whether all announced servers are newer than release 064b7a6. Until then, all of them accept
-   * series as that release does, so that replicas and replays keep the same ones.
+   * Whether all announcements ask for the extended rules: automatic series limits, late metadata
+   * that joins its series, and locations in span metrics. Other frames get the basic rules, so that
+   * a replay keeps the series that the log's writer kept.
    */
-  public boolean isUpgraded() {
-    return !servers.isEmpty() && servers.values().stream().allMatch(Announced::isUpgraded);
+  public boolean isExtended() {
+    return !servers.isEmpty() && servers.values().stream().allMatch(Announced::isExtended);
   }
 
   /** The smallest announced capacity. */
@@ -103,7 +104,6 @@ public record SeriesBudget(
     return announced().min(own.withLimit(own.ceiling()));
   }
 
-  /** Omits the allowance, which a later version of the manifest added. */
   void encode(ByteOutput out) {
     out.varint(servers.size());
     servers.forEach((server, announced) -> {
@@ -111,7 +111,7 @@ public record SeriesBudget(
       out.varint(announced.capacity.limit());
       out.varint(announced.capacity.ofHeap());
       out.u64(announced.unixNanos);
-      out.u8(announced.isUpgraded ? 1 : 0);
+      out.u8(announced.isExtended ? 1 : 0);
     });
     out.varint(reserved.size());
     reserved.forEach((tenant, series) -> {
@@ -119,19 +119,20 @@ public record SeriesBudget(
       out.varint(series);
     });
     out.u64(reservedUnixNanos);
+    allowance.encode(out);
   }
 
-  static SeriesBudget decode(ByteInput in, boolean hasUpgrades) {
+  static SeriesBudget decode(ByteInput in) {
     Map<Long, Announced> servers = new HashMap<>();
     for (int i = in.count(); i > 0; i--) {
       long server = in.u64();
       SeriesCapacity capacity = new SeriesCapacity(in.size(), in.size());
-      servers.put(server, new Announced(capacity, in.u64(), hasUpgrades && in.u8() != 0));
+      servers.put(server, new Announced(capacity, in.u64(), in.u8() != 0));
     }
     Map<String, Integer> reserved = new HashMap<>();
     for (int i = in.count(); i > 0; i--) {
       reserved.put(new String(in.byteString(), US_ASCII), in.size());
     }
-    return new SeriesBudget(servers, reserved, in.u64(), SeriesAllowance.WHOLE);
+    return new SeriesBudget(servers, reserved, in.u64(), SeriesAllowance.decode(in));
   }
 }

@@ -166,9 +166,8 @@ public final class SeriesMask {
   }
 
   /**
-   * Release 080d914 and earlier ones did not mark the results of rules without a team, and neither
-   * does a Prometheus server. A scraped series has a job, so an untyped Prometheus series without
-   * one is such a result.
+   * The results of rules are not always marked as such, for example those of a Prometheus server. A
+   * scraped series has a job, so an untyped Prometheus series without one is such a result.
    */
   private int metricFacts(MetricView metric) {
     String name = metric.name().utf8();

@@ -27,8 +27,8 @@ final class CallEnd {
   static final int PROXY = 32;
 
   /**
-   * The span is no call, but anomaly detection counts it, because baselines from release 6fe9f85
-   * include it. Without result sets of 0.1 ms, queries of 2 ms would look four times as slow.
+   * The span is no call, but anomaly detection counts it, because stored baselines include it.
+   * Without result sets of 0.1 ms, queries of 2 ms would look four times as slow.
    */
   static final int OUTCOME_ONLY = 64;
 
@@ -235,23 +235,5 @@ final class CallEnd {
       end.batchSize = MessageBatch.size(in.varint());
     }
     return end;
-  }
-
-  /** Decodes an end of state version 1, which had one key for both ends and no environment. */
-  static CallEnd decodeVersion1(ByteInput in) {
-    long call = in.u64();
-    int bits = in.u8();
-    Connection connection = Connection.of((bits >> 2) & 3);
-    CallRoute route =
-        new CallRoute(
-            Bytes.EMPTY, Bytes.copyOf(in.byteString()), connection, Bytes.copyOf(in.byteString()));
-    return new CallEnd(
-        call,
-        call,
-        (bits & (CALLER | ERROR)) | (connection == Connection.MESSAGING ? MESSAGE : 0),
-        route,
-        Double.longBitsToDouble(in.doubleBits()),
-        in.varint(),
-        in.u64());
   }
 }

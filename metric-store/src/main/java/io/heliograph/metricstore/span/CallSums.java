@@ -61,15 +61,13 @@ final class CallSums {
     network.encode(out);
   }
 
-  static CallSums decode(ByteInput in, boolean hasFeatures) {
+  static CallSums decode(ByteInput in) {
     CallSums sums = new CallSums();
     sums.client = DurationSums.decode(in);
     sums.server = DurationSums.decode(in);
     sums.failed = Double.longBitsToDouble(in.doubleBits());
-    if (hasFeatures) {
-      sums.outcomes = OutcomeSums.decode(in);
-      sums.network.decode(in);
-    }
+    sums.outcomes = OutcomeSums.decode(in);
+    sums.network.decode(in);
     return sums;
   }
 }

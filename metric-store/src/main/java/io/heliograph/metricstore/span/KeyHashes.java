@@ -47,11 +47,11 @@ final class KeyHashes {
     });
   }
 
-  void decode(ByteInput in, int version) {
+  void decode(ByteInput in) {
     for (int remaining = in.count(); remaining > 0; remaining--) {
       hashes.add(in.u64());
     }
-    for (int remaining = version == 1 ? 0 : in.count(); remaining > 0; remaining--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       counts.put(in.u64(), in.size());
     }
   }

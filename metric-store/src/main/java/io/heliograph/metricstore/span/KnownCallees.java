@@ -119,12 +119,4 @@ final class KnownCallees {
       idlePeriods.put(Bytes.copyOf(in.byteString()), in.size());
     }
   }
-
-  /** Decodes state versions 2 to 4, which have the service that last handled each route. */
-  void decodeAliases(ByteInput in) {
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      CallRoute caller = CallRoute.decode(in);
-      addHandled(caller, CallRoute.ofCallee(Bytes.EMPTY, Bytes.copyOf(in.byteString())));
-    }
-  }
 }

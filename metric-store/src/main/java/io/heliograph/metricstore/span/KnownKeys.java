@@ -18,9 +18,6 @@ import java.util.List;
  */
 final class KnownKeys {
 
-  /** The first version of the state in which keys outlast their period. */
-  static final int WITH_USED_KEYS = 4;
-
   /** Not secret: every server must admit the same keys. */
   private static final long SEED = 0x5eed;
 
@@ -157,13 +154,9 @@ final class KnownKeys {
     used.encode(out);
   }
 
-  void decode(ByteInput in, int version) {
-    if (version < WITH_USED_KEYS) {
-      admitted.decode(in, version);
-      return;
-    }
+  void decode(ByteInput in) {
     limit = in.size();
-    admitted.decode(in, version);
-    used.decode(in, version);
+    admitted.decode(in);
+    used.decode(in);
   }
 }

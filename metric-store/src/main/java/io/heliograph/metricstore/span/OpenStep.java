@@ -116,18 +116,13 @@ final class OpenStep {
     errorPatterns.encode(out, Count::encode);
   }
 
-  /**
-   * @param hasFeatures whether the state has the sums of {@link FeatureMetrics}
-   */
-  static OpenStep decode(ByteInput in, boolean hasFeatures) {
+  static OpenStep decode(ByteInput in) {
     OpenStep step = new OpenStep(in.u64());
-    step.operations.decode(in, from -> OperationSums.decode(from, hasFeatures));
+    step.operations.decode(in, OperationSums::decode);
     step.versions.decode(in, Count::decode);
-    step.calls.decode(in, from -> CallSums.decode(from, hasFeatures));
-    if (hasFeatures) {
-      step.instances.decode(in, OutcomeSums::decode);
-      step.errorPatterns.decode(in, Count::decode);
-    }
+    step.calls.decode(in, CallSums::decode);
+    step.instances.decode(in, OutcomeSums::decode);
+    step.errorPatterns.decode(in, Count::decode);
     return step;
   }
 }

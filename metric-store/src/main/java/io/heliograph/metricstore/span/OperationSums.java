@@ -50,7 +50,7 @@ final class OperationSums {
   }
 
   /** Adds spans of equal duration, and returns the sums for their status. */
-  DurationSums add(int status, double weight, long nanos, double spanLogMillis) {
+  private DurationSums add(int status, double weight, long nanos, double spanLogMillis) {
     DurationSums sums = byStatus[status];
     if (sums == null) {
       sums = new DurationSums();
@@ -75,7 +75,6 @@ final class OperationSums {
     return logMillis;
   }
 
-  /** Excludes spans that were counted from storage or by an earlier version. */
   ExponentialSums exponential() {
     return exponential;
   }
@@ -95,7 +94,7 @@ final class OperationSums {
     exponential.encode(out);
   }
 
-  static OperationSums decode(ByteInput in, boolean hasFeatures) {
+  static OperationSums decode(ByteInput in) {
     OperationSums sums = new OperationSums();
     sums.logMillis = Double.longBitsToDouble(in.doubleBits());
     for (int status = 0; status < STATUSES; status++) {
@@ -107,9 +106,7 @@ final class OperationSums {
         sums.batched[status] = Double.longBitsToDouble(in.doubleBits());
       }
     }
-    if (hasFeatures) {
-      sums.exponential.decode(in);
-    }
+    sums.exponential.decode(in);
     return sums;
   }
 }

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServiceCalls {
 
-  /** The first version of the state with {@link KnownCallees} and {@link RecentSpans}. */
-  private static final int WITH_CALLEES = 5;
-
   private final TenantSteps steps;
   private final WaitingCalls waiting = new WaitingCalls();
   private final KnownCallees callees = new KnownCallees();
@@ -30,7 +27,6 @@ final class ServiceCalls {
     this.steps = steps;
   }
 
-  /** Returns the calls that a request completes, and holds its other ends. */
   void fitTo(SpanCapacity capacity) {
     waiting.fitTo(capacity);
   }
@@ -39,6 +35,7 @@ final class ServiceCalls {
     return waiting.sizeBytes() + callees.sizeBytes();
   }
 
+  /** Returns the calls that a request completes, and holds its other ends. */
   List<CallPairing.Call> pair(RequestCalls request) {
     return CallPairing.run(waiting, request);
   }
@@ -202,16 +199,9 @@ final class ServiceCalls {
     callees.encode(out);
   }
 
-  void decode(ByteInput in, int version) {
-    if (version == 1) {
-      waiting.decodeVersion1(in);
-    } else if (version < WITH_CALLEES) {
-      waiting.decode(in);
-      callees.decodeAliases(in);
-    } else {
-      waiting.decode(in);
-      waiting.others().decode(in);
-      callees.decode(in);
-    }
+  void decode(ByteInput in) {
+    waiting.decode(in);
+    waiting.others().decode(in);
+    callees.decode(in);
   }
 }

@@ -6,9 +6,8 @@ import com.google.common.math.IntMath;
  * The values from which the limits of a tenant's span metrics follow. They must be the same on
  * every server.
  *
- * @param seriesLimit the tenant's. It is 0 for a frame that release 064b7a6 may also read. Such a
- *     frame gets that release's limits and labels, so that replicas and replays have the same
- *     series
+ * @param seriesLimit the tenant's. It is 0 under the basic rules, which have the lowest limits and
+ *     no locations
  * @param divisor lowers the limits where the heap has little room for the tenant
  */
 public record SpanCapacity(int seriesLimit, int divisor) {

@@ -87,7 +87,7 @@ final class SpanIntake implements TraceVisitor {
   }
 
   /** Returns the span kind, or 0 if OTLP does not define it. */
-  static int knownKind(int kind) {
+  private static int knownKind(int kind) {
     return kind >= 0 && kind <= KIND_MAX ? kind : 0;
   }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
@@ -30,17 +31,10 @@ public final class SpanSteps {
   /** Length of a step. */
   public static final long STEP_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /**
-   * Replaces the open steps for a store written by a version without span metrics. Spans before the
-   * next time frame are history and are not counted.
-   */
-  public static final Bytes HISTORY = Bytes.copyOf(new byte[1], 0, 1);
+  /** The encoded state begins with a zero byte and one of these forms. */
+  private static final int PAUSED = 0;
 
-  /** The size of a {@linkplain #historyUntil history with an end}: version 0, and that time. */
-  private static final int HISTORY_WITH_END_BYTES = 2 + Long.BYTES;
-
-  /** The version of the encoded state. Version 1 has no header; later ones begin with a zero. */
-  static final int VERSION = 5;
+  private static final int WITH_STEPS = 5;
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -81,21 +75,21 @@ public final class SpanSteps {
   /** The memory of all tenants at that second. */
   private long sizeBytes;
 
-  /** Whether incoming spans still belong to {@link #HISTORY}. */
-  private boolean isHistory;
+  /** Whether spans are not counted; see {@link #pausedUntil}. */
+  private boolean isPaused;
 
-  /** The receive time before which no time frame ends the history; 0 if any does. */
-  private long historyEndUnixNanos;
+  /** The receive time before which no time frame ends the pause. */
+  private long pauseEndUnixNanos;
 
   /**
    * Replaces open steps that were lost. Replayed spans would give a step only some of its spans,
    * and replace its stored points, so spans are not counted before a time frame of this time or
    * later.
    */
-  public static Bytes historyUntil(long unixNanos) {
-    ByteOutput out = new ByteOutput(HISTORY_WITH_END_BYTES);
+  public static Bytes pausedUntil(long unixNanos) {
+    ByteOutput out = new ByteOutput(2 + Long.BYTES);
     out.u8(0);
-    out.varint(0);
+    out.u8(PAUSED);
     out.u64(unixNanos);
     return Bytes.copyOf(out.array(), 0, out.length());
   }
@@ -103,50 +97,43 @@ public final class SpanSteps {
   /**
    * Decodes the output of {@link #encode}. Empty input means that no step is open.
    *
-   * @throws io.heliograph.base.encoding.CorruptBytesException if the input is corrupt
+   * @throws CorruptBytesException if the input is corrupt
    */
   public static SpanSteps decode(Bytes encoded) {
     SpanSteps steps = new SpanSteps();
-    steps.isHistory = encoded.equals(HISTORY);
-    if (encoded.length() == 0 || steps.isHistory) {
+    if (encoded.length() == 0) {
       return steps;
     }
     ByteInput in = new ByteInput(encoded.unsafeArray());
-    int version = 1;
-    if (hasVersion(encoded)) {
-      var _ = in.u8();
-      version = in.size("version of the span metric steps", VERSION);
+    int zero = in.u8();
+    int form = in.u8();
+    if (zero != 0 || (form != PAUSED && form != WITH_STEPS)) {
+      throw new CorruptBytesException("invalid header of the open steps of span metrics");
     }
-    if (version == 0) {
-      steps.isHistory = true;
-      steps.historyEndUnixNanos = in.u64();
+    if (form == PAUSED) {
+      steps.isPaused = true;
+      steps.pauseEndUnixNanos = in.u64();
       return steps;
     }
     steps.second = in.varint();
     for (int remaining = in.count(); remaining > 0; remaining--) {
       String tenant = Bytes.copyOf(in.byteString()).utf8();
-      TenantSteps ofTenant = TenantSteps.decode(in, version, steps.pipeline);
+      TenantSteps ofTenant = TenantSteps.decode(in, steps.pipeline);
       steps.tenants.put(tenant, ofTenant);
       steps.closedEnds.put(tenant, ofTenant.closedEndUnixNanos());
     }
     return steps;
   }
 
-  /** Whether an encoded state is newer than version 1, which has no version field. */
-  private static boolean hasVersion(Bytes encoded) {
-    return encoded.length() > 1 && encoded.at(0) == 0;
-  }
-
   /** Encodes the open steps. */
   public Bytes encode() {
     pipeline.await();
     if (tenants.isEmpty()) {
-      Bytes history = historyEndUnixNanos == 0 ? HISTORY : historyUntil(historyEndUnixNanos);
-      return isHistory ? history : Bytes.EMPTY;
+      return isPaused ? pausedUntil(pauseEndUnixNanos) : Bytes.EMPTY;
     }
     ByteOutput out = new ByteOutput(1 << 10);
     out.u8(0);
-    out.varint(VERSION);
+    out.u8(WITH_STEPS);
     out.varint(second);
     out.varint(tenants.size());
     tenants.forEach((tenant, steps) -> {
@@ -192,9 +179,9 @@ public final class SpanSteps {
     closedEnds.put(tenant, steps.closedEndUnixNanos());
   }
 
-  /** Ends the history at a time frame. Versions without span metrics never write time frames. */
-  public void endHistory(long receivedUnixNanos) {
-    isHistory &= receivedUnixNanos < historyEndUnixNanos;
+  /** Ends a pause, if this time frame is late enough. */
+  public void resume(long receivedUnixNanos) {
+    isPaused &= receivedUnixNanos < pauseEndUnixNanos;
   }
 
   /**
@@ -207,7 +194,7 @@ public final class SpanSteps {
       RequestDecoder decoder,
       SpanCapacity capacity,
       Sink sink) {
-    if (isHistory) {
+    if (isPaused) {
       return;
     }
     TenantSteps steps =

@@ -37,9 +37,6 @@ final class TenantSteps {
   /** How far ahead of the latest span a log record may open a step. */
   private static final long RECORD_LEAD_NANOS = Duration.ofHours(1).toNanos();
 
-  /** The first version of the state with the sums of {@link FeatureMetrics}. */
-  private static final int WITH_FEATURES = 3;
-
   private final CountingPipeline pipeline;
   private final TreeMap<Long, OpenStep> open = new TreeMap<>();
   private final KnownKeys known = KnownKeys.ofOperations();
@@ -273,24 +270,20 @@ final class TenantSteps {
     open.values().forEach(step -> step.encode(out));
   }
 
-  static TenantSteps decode(ByteInput in, int version, CountingPipeline pipeline) {
+  static TenantSteps decode(ByteInput in, CountingPipeline pipeline) {
     TenantSteps steps = new TenantSteps(pipeline);
     steps.clockUnixNanos = in.u64();
     steps.logUnixNanos = in.u64();
     steps.closedEndUnixNanos = in.u64();
     steps.lastSpansUnixNanos = in.u64();
     steps.callsUnixNanos = in.u64();
-    steps.known.decode(in, version);
-    steps.calls.decode(in, version);
-    if (version >= WITH_FEATURES) {
-      steps.knownInstances.decode(in, version);
-      steps.knownPatterns.decode(in, version);
-    }
-    if (version >= KnownKeys.WITH_USED_KEYS) {
-      steps.knownVersions.decode(in, version);
-    }
+    steps.known.decode(in);
+    steps.calls.decode(in);
+    steps.knownInstances.decode(in);
+    steps.knownPatterns.decode(in);
+    steps.knownVersions.decode(in);
     for (int remaining = in.count(); remaining > 0; remaining--) {
-      OpenStep step = OpenStep.decode(in, version >= WITH_FEATURES);
+      OpenStep step = OpenStep.decode(in);
       steps.open.put(step.startUnixNanos(), step);
     }
     return steps;

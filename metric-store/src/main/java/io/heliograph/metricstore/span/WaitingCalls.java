@@ -138,14 +138,4 @@ final class WaitingCalls {
   void decode(ByteInput in) {
     all.forEach(ends -> ends.decode(in));
   }
-
-  void decodeVersion1(ByteInput in) {
-    for (int interval = 0; interval < 2; interval++) {
-      pass(_ -> {});
-      for (int remaining = in.count(); remaining > 0; remaining--) {
-        CallEnd end = CallEnd.decodeVersion1(in);
-        (end.isCaller() ? callers : callees).add(end);
-      }
-    }
-  }
 }

@@ -95,7 +95,7 @@ final class BlockUnits {
     if (entry.rank() > 0) {
       name += "-r" + entry.rank();
     }
-    // In a version 2 manifest, all blocks have the same frame range and no time.
+    // Blocks whose frames are unknown all have the same range, and no time.
     return frames.timeUnixNanos() == 0
         ? name + "-s" + entry.sequence() + "-p" + entry.pointCount()
         : name;

@@ -113,7 +113,7 @@ public final class ManifestRepair {
           new LogEntry.Gap(
               0, end - 1, end, LogEntry.GapReason.TRUNCATED, detail, from, nowUnixNanos));
     }
-    // Without an announced capacity, the replay would apply the series limits of release 064b7a6.
+    // Without an announced capacity, the replay would apply the basic series limits.
     SeriesCapacity capacity =
         SeriesCapacity.of(Runtime.getRuntime().maxMemory()).withLimit(Integer.MAX_VALUE);
     SeriesBudget budget =
@@ -123,7 +123,7 @@ public final class ManifestRepair {
             Map.of(0, offset),
             Map.of(),
             log,
-            hadSpans ? SpanSteps.historyUntil(nowUnixNanos) : Bytes.EMPTY)
+            hadSpans ? SpanSteps.pausedUntil(nowUnixNanos) : Bytes.EMPTY)
         .with(budget);
   }
 

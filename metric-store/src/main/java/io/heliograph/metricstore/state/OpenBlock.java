@@ -29,18 +29,20 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
     BlockReader reader = openAny(directory, entry, objects, cache);
     if (reader.remote().isPresent()
         ? isCopy(reader.summary(), entry)
-        : matchesEntry(reader, entry)) {
+        : matchesEntry(reader.summary(), entry)) {
       return reader;
     }
     reader.release();
     throw new CorruptFileException(reader.path(), 0, "header does not match the manifest");
   }
 
-  private static boolean matchesEntry(BlockReader reader, BlockEntry entry) {
-    OpenBlock found =
-        of(entry.tenant(), entry.file(), reader, entry.frames())
-            .of(entry.generation(), entry.rank());
-    return found.entry.clean(entry.cleanSequence()).equals(entry);
+  /** Ignores the size, which changes if a block is converted after it has been restored. */
+  private static boolean matchesEntry(BlockSummary found, BlockEntry entry) {
+    return found.kind() == entry.kind()
+        && found.sequence() == entry.sequence()
+        && found.pointCount() == entry.pointCount()
+        && found.leastTimeUnixNanos() == entry.leastTimeUnixNanos()
+        && found.greatestTimeUnixNanos() == entry.greatestTimeUnixNanos();
   }
 
   /** Whether a sealed block can be a copy of an entry's block, possibly without deleted points. */

@@ -148,8 +148,8 @@ public final class AppliedLog {
     hasChanges |=
         !changed.announced().equals(series.announced())
             || !changed.allowance().equals(series.allowance());
-    if (changed.isUpgraded() && !series.isUpgraded()) {
-      // An older release has not recorded the deletions of this window.
+    if (changed.isExtended() && !series.isExtended()) {
+      // The earlier deletions of this window may not be recorded.
       fixedMetadata.addAll(tenants.keySet());
     }
     series = changed;
@@ -157,7 +157,7 @@ public final class AppliedLog {
 
   /** The treatment of late metadata in a tenant's next frame. */
   public MetadataPolicy metadataPolicy(String tenant) {
-    if (!series.isUpgraded()) {
+    if (!series.isExtended()) {
       return MetadataPolicy.SEPARATE;
     }
     return fixedMetadata.contains(tenant) ? MetadataPolicy.JOIN : MetadataPolicy.JOIN_AND_DESCRIBE;

@@ -25,7 +25,7 @@ public final class Backfills {
   private static final Comparator<Key> ORDER =
       Comparator.comparingInt(Key::partition).thenComparing(Key::tenant);
 
-  /** Precedes the volumes, which manifests have since version 14. No tenant has this name. */
+  /** Precedes the volumes. No tenant has this name. */
   private static final Key VOLUMES_FOLLOW = new Key(0, "");
 
   private final Map<Key, Backfill> open = new TreeMap<>(ORDER);

@@ -39,7 +39,7 @@ final class BlockIndexFuzzer {
 
     @Override
     public byte[] frame(long offset) {
-      byte[] payload = BLOCK.frame(offset);
+      byte[] payload = BLOCK.frames().frame(offset);
       if (input.length == 0 || framesRead++ != Byte.toUnsignedInt(input[0]) % 24) {
         return payload;
       }
@@ -68,9 +68,10 @@ final class BlockIndexFuzzer {
   @FuzzTest(maxDuration = "5m")
   void anyIndex_isReadOrReportedAsCorrupt(byte[] input) {
     try {
-      long root = BLOCK.ends().offset(BlockLayout.Section.ROOT);
+      long root = BLOCK.ends().offset(BlockLayout.Section.ROOT.index());
       read(
-          new BlockIndex(IndexTables.open(new ChangedFrames(input), root, new PageCache(1 << 24))));
+          new BlockIndex(
+              IndexTables.open(new ChangedFrames(input), root, 0, new PageCache(1 << 24))));
     } catch (CorruptFileException e) {
       assertThat(e.path()).isEqualTo(BLOCK.path().toString());
     }

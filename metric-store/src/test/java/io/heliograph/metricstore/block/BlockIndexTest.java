@@ -42,15 +42,12 @@ class BlockIndexTest {
     requireConsistent(index);
   }
 
-  /** The directories are named after their manifests. They have the block versions 2 and 4. */
-  @ParameterizedTest
-  @ValueSource(strings = {"v8", "v13"})
-  void postings_ofGoldenFiles_agreeWithPartsAndRows(String directory) throws IOException {
+  @Test
+  void postings_ofTheGoldenFile_agreeWithPartsAndRows() throws IOException {
     Files.write(
         path,
         Resources.toByteArray(
-            Resources.getResource(
-                getClass(), "/format/" + directory + "/tenant/0000000000000002.block")));
+            Resources.getResource(getClass(), "/format/v14/tenant/0000000000000002.block")));
     requireConsistent(BlockReader.open(path, cache).index());
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class PointScanTest {
 
-  private static final String BLOCK = "/format/v2/tenant/0000000000000002.block";
+  private static final String BLOCK = "/format/v14/tenant/0000000000000002.block";
 
   private final PageCache cache = new PageCache(1 << 20);
 

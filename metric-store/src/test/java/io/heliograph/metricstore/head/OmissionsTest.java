@@ -15,7 +15,7 @@ class OmissionsTest {
   private final Omissions omissions = new Omissions();
 
   @Test
-  void counts_haveTheBytesOfVersion12() {
+  void counts_keepTheirBytes() {
     omissions.add("a", "b", "d", new Omissions.Items(1, 3, 3));
     omissions.add("a", "b", "c", new Omissions.Items(300, 5, 7));
     omissions.add("a", "e", "", new Omissions.Items(2, 1, 2));

@@ -2,7 +2,9 @@ package io.heliograph.metricstore.manifest;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.deletion.PointDeletion;
@@ -19,7 +21,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The golden files are {@link #manifestOf} each version, up to 12 as the encoder of release 080d914
- * wrote them. {@code GoldenFormatTest} has versions 2 and 3.
- */
 class ManifestFileTest {
 
   private static final SeriesRules RULES =
@@ -47,26 +44,22 @@ class ManifestFileTest {
     Files.createDirectories(directory);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14})
-  void releasedVersion_isRead_andPublishedAsVersion14(int version) throws IOException {
-    byte[] golden = golden(version);
-    assertThat(golden[4]).isEqualTo((byte) version);
-    Files.write(file.path(), golden);
-    assertFileHas(manifestOf(version));
+  @Test
+  void manifest_hasTheGoldenBytes_andIsReadFromThem() throws IOException {
+    file.publish(manifest());
 
-    file.publish(file.read());
-
-    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d0e000000");
-    assertFileHas(manifestOf(version));
+    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden());
+    assertFileHas(manifest());
   }
 
-  @Test
-  void manifest_published_hasTheGoldenBytes() throws IOException {
-    file.publish(manifestOf(14));
+  @ParameterizedTest
+  @ValueSource(ints = {ManifestFile.VERSION - 1, ManifestFile.VERSION + 1})
+  void otherVersion_isRejected(int version) throws IOException {
+    byte[] bytes = golden();
+    bytes[4] = (byte) version;
+    Files.write(file.path(), bytes);
 
-    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden(14));
+    assertThatThrownBy(file::read).isInstanceOf(UnknownVersionException.class);
   }
 
   private void assertFileHas(Manifest expected) {
@@ -77,23 +70,21 @@ class ManifestFileTest {
         .isEqualTo(expected);
   }
 
-  private byte[] golden(int version) throws IOException {
-    try (InputStream golden = getClass().getResourceAsStream("/format/manifest/v" + version)) {
+  private byte[] golden() throws IOException {
+    try (InputStream golden = getClass().getResourceAsStream("/format/manifest/v14")) {
       return requireNonNull(golden).readAllBytes();
     }
   }
 
-  /** A manifest with a value in every field that a version has. */
-  private static Manifest manifestOf(int version) {
+  /** A manifest with a value in every field. */
+  private static Manifest manifest() {
     FrameRange ended = new FrameRange(0, 5, 70, 40);
     FrameRange open = FrameRange.from(3, 0, 44);
     Filter filter = Filter.equal(Field.intrinsic("service"), Value.of("a"));
     Optional<PointDeletion.Rules> rules =
-        version < 11
-            ? Optional.empty()
-            : Optional.of(new PointDeletion.Rules(RULES, RuleCompiler.NONE));
+        Optional.of(new PointDeletion.Rules(RULES, RuleCompiler.NONE));
     return new Manifest(
-        logStateOf(version),
+        logState(),
         new Manifest.Numbers(12, 34, 56),
         78,
         List.of(
@@ -103,19 +94,16 @@ class ManifestFileTest {
             new PointDeletion(
                 "a", 32, filter, Long.MIN_VALUE, Long.MAX_VALUE, 55, Optional.empty()),
             new PointDeletion("b", 33, filter, 1, 2, 56, rules)),
-        version < 5 ? Map.of() : Map.of(new TenantDay("a", 0), 77L));
+        Map.of(new TenantDay("a", 0), 77L));
   }
 
-  private static LogState logStateOf(int version) {
+  private static LogState logState() {
     ConsumerLogState log = new ConsumerLogState();
     log.given(3, 99);
     SeriesBudget budget =
-        version < 6
-            ? SeriesBudget.NONE
-            : SeriesBudget.NONE
-                .announce(
-                    7, new SeriesBudget.Announced(new SeriesCapacity(300, 5), 1, version >= 13))
-                .reserve(Map.of("a", 9), 2);
+        SeriesBudget.NONE
+            .announce(7, new SeriesBudget.Announced(new SeriesCapacity(300, 5), 1, true))
+            .reserve(Map.of("a", 9), 2);
     TenantRetention retention =
         new TenantRetention(
             Duration.ofDays(90),
@@ -125,13 +113,13 @@ class ManifestFileTest {
         Map.of(0, 77L, 3, 1L),
         Map.of("a", 40L, "b", 44L),
         log,
-        Bytes.utf8(version < 7 ? "steps" : "\0steps with a version"),
-        version < 8 ? budget : budget.with(new SeriesAllowance(4, Map.of("a", 300))),
-        version < 9 ? Bytes.EMPTY : Bytes.utf8("digests"),
-        version < 10 ? Bytes.EMPTY : Bytes.utf8("backfills"),
-        version < 10 ? Bytes.EMPTY : Bytes.utf8("limits"),
-        version < 12 ? Bytes.EMPTY : Bytes.utf8("omissions"),
-        version < 11 ? RetentionState.NONE : RetentionState.NONE.with("b", retention),
-        version < 13 ? Set.of() : Set.of("b"));
+        Bytes.utf8("\0steps with a version"),
+        budget.with(new SeriesAllowance(4, Map.of("a", 300))),
+        Bytes.utf8("digests"),
+        Bytes.utf8("backfills"),
+        Bytes.utf8("limits"),
+        Bytes.utf8("omissions"),
+        RetentionState.NONE.with("b", retention),
+        Set.of("b"));
   }
 }

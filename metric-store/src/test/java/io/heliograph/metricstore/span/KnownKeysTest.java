@@ -28,9 +28,7 @@ class KnownKeysTest {
   private void restart() {
     ByteOutput out = new ByteOutput(64);
     steps.encode(out);
-    steps =
-        TenantSteps.decode(
-            new ByteInput(out.toByteArray()), SpanSteps.VERSION, new CountingPipeline());
+    steps = TenantSteps.decode(new ByteInput(out.toByteArray()), new CountingPipeline());
   }
 
   @Test

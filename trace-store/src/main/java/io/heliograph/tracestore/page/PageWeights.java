@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Applies {@link SamplingWeight} to the columns of a page. */
 public final class PageWeights {
-  /** Marks a page whose spans all have the weight 1. Releases up to 064b7a6 marked no page. */
+  /** Marks a page whose spans all have the weight 1. A page without it may have weights. */
   static final PageRange UNWEIGHTED = new PageRange("unweighted", 1, 1);
 
   static final double[] NONE = {};

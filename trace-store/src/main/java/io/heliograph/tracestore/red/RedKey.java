@@ -219,7 +219,7 @@ public sealed interface RedKey {
       return new Spans(environment, service, name, kind, role, namespace, work, isLateError, other);
     }
 
-    /** The spans' part in the work of their service. Names also classify those of older rollups. */
+    /** The spans' part in the work of their service. Its name can show that too. */
     public SpanWork classify() {
       int servedAs = entry.showsEntry() ? TraceCalls.SERVER : kind;
       return work == SpanWork.NONE
@@ -252,8 +252,7 @@ public sealed interface RedKey {
    *     {@link GraphNode#NONE}
    * @param isPeerQualified whether the peer is a database whose name was composed as {@code
    *     system/name}
-   * @param detail see {@link io.heliograph.wire.trace.SpanPeer#detail}. Empty for a qualified peer,
-   *     in the keys of release 77075f8, and for an external peer in those of a shard of 6fe9f85
+   * @param detail see {@link io.heliograph.wire.trace.SpanPeer#detail}. Empty for a qualified peer
    */
   record Calls(
       String environment,
@@ -273,10 +272,10 @@ public sealed interface RedKey {
       GraphNode peer = GraphNode.decode(in);
       int form = in.size("form of a peer", WITH_DETAIL);
       String detail = form == WITH_DETAIL ? in.string() : "";
-      // Without a detail, the key of an earlier rollup would select the calls to every port.
-      boolean isEarlier = detail.isEmpty() && peer.type() == GraphNode.Type.EXTERNAL;
+      // A frozen rollup may have only the name. Without a detail, its key would select every port.
+      boolean hasOnlyName = detail.isEmpty() && peer.type() == GraphNode.Type.EXTERNAL;
       return new Calls(
-          environment, from, to, peer, form == QUALIFIED, isEarlier ? peer.name() : detail);
+          environment, from, to, peer, form == QUALIFIED, hasOnlyName ? peer.name() : detail);
     }
 
     /** What the caller's spans say about the peer. Of a database, that is only its name. */
@@ -320,7 +319,7 @@ public sealed interface RedKey {
       return new Calls(environment, from, to, peer, isPeerQualified, other.text());
     }
 
-    /** The key as servers have it that do not distinguish details. */
+    /** The key that selects the calls with any detail. */
     public Calls withoutDetail() {
       return new Calls(environment, from, to, peer, isPeerQualified, "");
     }

@@ -2,7 +2,7 @@ package io.heliograph.tracestore.red;
 
 /** Distinguishes the runs of a job from the other spans of the same kind. */
 public enum SpanRole {
-  /** Either of the others. Release 77075f8 has no roles in its rollups and shard responses. */
+  /** Either of the others, in the result of a query that does not ask for roles. */
   UNKNOWN,
   /** An {@linkplain #isInternal internal} span without a parent. */
   RUN,

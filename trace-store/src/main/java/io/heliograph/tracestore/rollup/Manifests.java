@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.base.file.StorageException;
-import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.rollup.RollupDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,10 +19,7 @@ import org.slf4j.LoggerFactory;
 /** The {@link RollupManifest} of each tenant. Any thread may read; one thread writes. */
 final class Manifests {
 
-  private static final CheckedFile CURRENT = new CheckedFile("HGRM", 2);
-
-  /** Names each dependency by its path, which made up most of the file. */
-  private static final CheckedFile WITH_PATHS = new CheckedFile("HGRM", 1);
+  private static final CheckedFile FILE = new CheckedFile("HGRM", 2);
 
   private static final Logger LOG = LoggerFactory.getLogger(Manifests.class);
 
@@ -51,15 +47,7 @@ final class Manifests {
 
   private RollupManifest read(Path file) {
     try {
-      try {
-        return CURRENT
-            .read(file, in -> RollupManifest.decode(in, store, false))
-            .orElse(RollupManifest.EMPTY);
-      } catch (UnknownVersionException e) {
-        return WITH_PATHS
-            .read(file, in -> RollupManifest.decode(in, store, true))
-            .orElse(RollupManifest.EMPTY);
-      }
+      return FILE.read(file, in -> RollupManifest.decode(in, store)).orElse(RollupManifest.EMPTY);
     } catch (StorageException e) {
       LOG.warn("cannot read {}; rollups will be rebuilt: {}", file, e.toString());
       return RollupManifest.EMPTY;
@@ -76,7 +64,7 @@ final class Manifests {
     if (manifest.partitions().isEmpty()) {
       var _ = Files.deleteIfExists(file(tenant));
     } else {
-      CURRENT.write(file(tenant), manifest.encode(store));
+      FILE.write(file(tenant), manifest.encode(store));
     }
   }
 

@@ -197,15 +197,12 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
     return out;
   }
 
-  /**
-   * @param hasPaths whether entries have paths in place of their numbers, as in version 1
-   */
-  static RollupManifest decode(ByteInput in, Path store, boolean hasPaths) {
+  static RollupManifest decode(ByteInput in, Path store) {
     long joinedOffset = in.varint();
     long generation = in.varint();
-    Supplier<Path> written = () -> store.resolve(in.string());
-    List<Path> numbered = Stream.generate(written).limit(hasPaths ? 0 : in.count()).toList();
-    Supplier<Path> path = hasPaths ? written : () -> numbered.get(in.size());
+    List<Path> numbered =
+        Stream.generate(() -> store.resolve(in.string())).limit(in.count()).toList();
+    Supplier<Path> path = () -> numbered.get(in.size());
     Map<Path, Entry> partitions = new HashMap<>();
     for (int left = in.count(); left > 0; left--) {
       partitions.put(

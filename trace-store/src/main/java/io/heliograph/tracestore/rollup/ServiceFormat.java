@@ -4,11 +4,11 @@ import com.google.common.collect.Lists;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupFormat;
 import io.heliograph.storage.rollup.Summaries;
 import io.heliograph.storage.rollup.TimeSlice;
-import io.heliograph.tracestore.red.RedKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,33 +20,14 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
 
   private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 7);
 
-  /** Has no generation, because its calls were not joined across pages. */
-  private static final int UNJOINED_VERSION = 2;
+  /** The header's form; see {@link ServiceHeader#hasNamespaces}. */
+  private static final int WITHOUT_NAMESPACES = 0;
 
-  /** The versions from this one up to the current one count namesakes together. */
-  private static final int JOINED_VERSION = 5;
-
-  /**
-   * The form of a header from 064b7a6, which dropped all large parts of slices, and read weights
-   * only from thresholds.
-   */
-  private static final int WITHOUT_LARGE_PARTS = 1;
-
-  /** The form of a header from 6fe9f85, whose external peers have only a name. */
-  private static final int WITHOUT_CALLEE_NAMES = 2;
-
-  /** The form of a current header. Both releases read it too, so all can share frozen rollups. */
-  private static final int WITH_CALLEE_NAMES = 3;
+  private static final int WITH_NAMESPACES = 3;
 
   @Override
   public CheckedFile current() {
     return DIRECTORY;
-  }
-
-  @Override
-  public boolean isReadable(int olderVersion) {
-    return olderVersion == UNJOINED_VERSION
-        || (olderVersion >= JOINED_VERSION && olderVersion < DIRECTORY.version());
   }
 
   @Override
@@ -95,18 +76,18 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   @Override
   public void encode(ServiceHeader header, ByteOutput out) {
     out.varint(header.generation());
-    out.u8(header.hasNamespaces() ? WITH_CALLEE_NAMES : 0);
+    out.u8(header.hasNamespaces() ? WITH_NAMESPACES : WITHOUT_NAMESPACES);
     out.varint(header.keys().size());
     header.keys().forEach(key -> key.encode(out));
   }
 
   @Override
-  public ServiceHeader decode(ByteInput in, int version) {
-    long generation = version == UNJOINED_VERSION ? 0 : in.varint();
-    boolean isCurrent = version == DIRECTORY.version();
-    int form = isCurrent ? in.u8() : 0;
-    List<RedKey> keys = DecodedKeys.read(in);
-    boolean isOutdated = form == WITHOUT_LARGE_PARTS || form == WITHOUT_CALLEE_NAMES;
-    return new ServiceHeader(isCurrent && !isOutdated ? generation : 0, keys, form != 0);
+  public ServiceHeader decode(ByteInput in) {
+    long generation = in.varint();
+    int form = in.u8();
+    if (form != WITH_NAMESPACES && form != WITHOUT_NAMESPACES) {
+      throw new CorruptBytesException("invalid form of a service rollup: " + form);
+    }
+    return new ServiceHeader(generation, DecodedKeys.read(in), form == WITH_NAMESPACES);
   }
 }

@@ -7,9 +7,10 @@ import java.util.List;
  * What the slices of a service rollup share. Immutable.
  *
  * @param generation the generation of the {@link RollupManifest} in which the rollup last changed;
- *     0 if an earlier release found its calls, so that it must be rebuilt
+ *     0 if it has none, so that its calls count as stale
  * @param keys the keys, indexed by the numbers that cells use
- * @param hasNamespaces false if an earlier release counted namesakes together
+ * @param hasNamespaces false if the keys count namesakes together. A frozen rollup cannot be
+ *     rebuilt, so it keeps such keys
  */
 record ServiceHeader(long generation, List<RedKey> keys, boolean hasNamespaces) {
 

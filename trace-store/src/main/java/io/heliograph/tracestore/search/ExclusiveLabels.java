@@ -183,7 +183,7 @@ public final class ExclusiveLabels {
                     EnvironmentKeys.ALL, text -> add(Kind.ENVIRONMENT, "", text)));
       }
       peers.apply(row).forEach(peer -> add(Kind.NODE, "", peer));
-      // Earlier versions named nodes by a single attribute.
+      // Stored span metrics can also name a node by a single attribute.
       page.attributes(Level.ITEM)
           .visit(row, new StringValueVisitor(NAME_KEYS, text -> add(Kind.NODE, "", text)));
     }

@@ -65,7 +65,7 @@ record KindFormat<S>(RollupKind<S> kind) implements RollupFormat<Integer>, Summa
   }
 
   @Override
-  public Integer decode(ByteInput in, int version) {
+  public Integer decode(ByteInput in) {
     int kindVersion = in.size();
     if (kindVersion != kind.version()) {
       throw new CorruptBytesException(

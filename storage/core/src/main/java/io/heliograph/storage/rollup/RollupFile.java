@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
-import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.base.encoding.Checksum;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.CorruptFileException;
@@ -99,15 +98,12 @@ final class RollupFile<H> {
     int length = new ByteInput(file.read(0, Integer.BYTES)).u32();
     byte[] directory = file.read(Integer.BYTES, length);
     RollupFile<H> decoder = new RollupFile<>(format, file, (long) Integer.BYTES + length);
-    int found = length > Integer.BYTES ? directory[Integer.BYTES] : 0;
-    int version = format.isReadable(found) ? found : format.current().version();
-    CheckedFile checked = new CheckedFile(format.current().magic(), version);
-    return reader.apply(checked.decode(file.path(), directory, in -> decoder.rollup(in, version)));
+    return reader.apply(format.current().decode(file.path(), directory, decoder::rollup));
   }
 
-  private Rollup<H> rollup(ByteInput in, int version) {
+  private Rollup<H> rollup(ByteInput in) {
     Coverage coverage = new Coverage(in.varint(), in.u64(), in.u64());
-    return new Rollup<>(coverage, format.decode(in, version), slices(in, 0));
+    return new Rollup<>(coverage, format.decode(in), slices(in, 0));
   }
 
   private List<TimeSlice> slices(ByteInput in, int level) {

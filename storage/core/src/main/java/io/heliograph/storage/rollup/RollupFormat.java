@@ -12,13 +12,8 @@ import java.util.Optional;
  */
 public interface RollupFormat<H> {
 
-  /** The magic and version of the files that are written. */
+  /** The magic and version of the files. */
   CheckedFile current();
-
-  /** Whether files of an older version can be read. */
-  default boolean isReadable(int olderVersion) {
-    return false;
-  }
 
   /** The name of the rollup in a thinned partition. */
   String frozenName();
@@ -48,5 +43,5 @@ public interface RollupFormat<H> {
 
   void encode(H header, ByteOutput out);
 
-  H decode(ByteInput in, int version);
+  H decode(ByteInput in);
 }

@@ -69,7 +69,7 @@ class SnapshotTransferTest {
           "cluster/state", "theirs",
           "detection/a.detector", "0123456789abcdefg".repeat(150),
           "logs/a/empty", "",
-          "span-history", "* 1\n",
+          "size-drops", "drops",
           "traces/a/other", "spans");
 
   private static final Map<String, String> BEFORE = Map.of("cluster/own", "ours", "LOCK", "");

@@ -5,22 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Frames in memory. Confined to one thread while it is written, and immutable afterwards. */
-public final class MemoryFrames implements FrameSink, FrameSource {
-
-  private static final int ARRAY_BYTES = 24;
+final class MemoryFrames implements FrameSink, FrameSource {
 
   private final Path path;
   private final List<byte[]> frames = new ArrayList<>();
-  private long sizeBytes;
 
-  public MemoryFrames(Path path) {
+  MemoryFrames(Path path) {
     this.path = path;
   }
 
   @Override
   public long put(byte[] payload) {
     frames.add(payload);
-    sizeBytes += ARRAY_BYTES + payload.length;
     return frames.size();
   }
 
@@ -32,9 +28,5 @@ public final class MemoryFrames implements FrameSink, FrameSource {
   @Override
   public byte[] frame(long offset) {
     return frames.get(Math.toIntExact(offset - 1));
-  }
-
-  public long sizeBytes() {
-    return sizeBytes;
   }
 }
