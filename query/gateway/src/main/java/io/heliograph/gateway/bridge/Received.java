@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
 import io.heliograph.query.call.EncodedResponse;
 import io.heliograph.query.call.MessageMemory;
 import io.heliograph.query.call.ResponseMemory;
@@ -116,12 +117,18 @@ final class Received<T> {
   /**
    * Reserves the memory to convert the message, and returns it. Call it once.
    *
-   * @throws io.grpc.StatusRuntimeException RESOURCE_EXHAUSTED if the tenant has too little memory
+   * @throws StatusRuntimeException RESOURCE_EXHAUSTED if the tenant has too little memory
    */
   T take() {
     Supplier<T> taken = requireNonNull(message, "a message that was not taken");
     message = null;
-    memory.reserve(neededBytes.getAsLong());
+    try {
+      memory.reserve(neededBytes.getAsLong());
+    } catch (StatusRuntimeException e) {
+      // The message is garbage now, but the request of a stalled client does not end.
+      memory.release();
+      throw e;
+    }
     return taken.get();
   }
 }
