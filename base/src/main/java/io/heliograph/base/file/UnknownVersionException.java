@@ -40,11 +40,4 @@ public final class UnknownVersionException extends StorageException {
       throw new UnknownVersionException(file, version, "1 to " + current);
     }
   }
-
-  /** Throws unless a file's format version is in the supported range, inclusive. */
-  public static void check(Path file, long version, long oldest, long newest) {
-    if (version < oldest || version > newest) {
-      throw new UnknownVersionException(file, version, oldest + " to " + newest);
-    }
-  }
 }

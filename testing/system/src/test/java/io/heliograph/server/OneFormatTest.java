@@ -36,18 +36,6 @@ class OneFormatTest {
 
   private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", "test");
 
-  /** The classes whose old formats have not moved to {@code upgrade} yet. Add none. */
-  private static final List<String> NOT_MOVED =
-      Splitter.onPattern("\\s+")
-          .splitToList(
-              """
-              BlockEnds CallEnd CredentialJson Fingerprinter FormerGrouping FormerGroups FrameNames
-              Grouping GroupingRules IncidentWriter ManifestCodec ManifestFile ManifestRepair
-              Manifests MetadataPolicy PageWeights Parts Recording RedKey ReleasedIncidents
-              SeriesBudget SeriesLimits SeriesMask SeriesQuotas SeriesUsage ServiceFormat SpanCapacity
-              SpanRole State StateFile StateFormat UserDecisions WorkDocuments\
-              """);
-
   private static final String VERSION = "\\b(?:\\w*Version|version)(?:\\(\\))?";
   private static final String CONSTANT = "(?:\\w+\\.)*\\w*VERSION(?:_\\w+)?\\b";
 
@@ -93,8 +81,7 @@ class OneFormatTest {
       for (Path child : FileLinks.children(path)) {
         read(root, child);
       }
-    } else if (name.matches("[^.]+\\.(java|proto|tsx?)")
-        && !NOT_MOVED.contains(name.replace(".java", ""))) {
+    } else if (name.matches("[^.]+\\.(java|proto|tsx?)")) {
       SOURCES.put(root.relativize(path).toString(), Files.readString(path));
     }
   }
