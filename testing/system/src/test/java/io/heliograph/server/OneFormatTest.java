@@ -3,7 +3,6 @@ package io.heliograph.server;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Splitter;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.testkit.Repository;
 import java.io.IOException;
