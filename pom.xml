@@ -75,7 +75,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <netty-tcnative.version>2.0.87.Final</netty-tcnative.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <opentelemetry.version>1.69.0</opentelemetry.version>
     <opentelemetry-instrumentation.version>2.34.0-alpha</opentelemetry-instrumentation.version>
     <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
     <protobuf.version>4.37.1</protobuf.version>
