@@ -42,6 +42,7 @@ const NOT_EQUIVALENT = [
 const FOREIGN_FORMATS = [
   "JaegerSpanConditions.java: otel.library.name",
   "JaegerSpanConditions.java: otel.library.version",
+  "Origins.java: deployment.environment",
   "ResourceLabels.java: deployment.environment",
   "ZipkinKeys.java: db.name",
   "ZipkinKeys.java: net.peer.name",
