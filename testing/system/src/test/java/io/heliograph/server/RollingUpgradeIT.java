@@ -233,24 +233,24 @@ class RollingUpgradeIT {
   }
 
   /**
-   * Starts the release again: first empty, and then with its data from before the version rose. The
-   * server ends up upgraded, with that data.
+   * Starts the release again: first with the converted data, and then with its own from before the
+   * version rose. The server ends up upgraded, with the latter.
    */
   private void checkReleaseIsLockedOut(ServerProcess server, Path oldData) throws Exception {
     server.stopAndKillWithin(TIMEOUT);
-    moveAway(server, "upgraded");
     server.install(released);
     server.start(NO_METADATA);
     softly.assertThat(server.awaitExit()).isEqualTo(1);
-    softly.assertThat(server.output()).containsAnyOf(NEWER, "unsupported format version");
+    softly.assertThat(server.output()).contains("unsupported format version");
 
-    moveAway(server, "refused");
+    moveAway(server, "upgraded");
     Files.move(oldData, server.dataDirectory());
     server.start(NO_METADATA);
     await()
         .atMost(TIMEOUT)
         .until(server::output, log -> log.contains(NEWER) && log.contains(" ready "));
     try (ServerClient client = server.client()) {
+      softly.assertThat(client.get("/readyz").statusCode()).isEqualTo(503);
       softly.assertThat(client.get("/readyz/queries").statusCode()).isEqualTo(503);
     }
     server.stopAndKillWithin(TIMEOUT);
