@@ -51,7 +51,9 @@ public final class PageEncoder implements AutoCloseable {
     encoded.sort(Comparator.comparing((Encoded one) -> !one.isSmallAndOftenRead()));
     encoded.forEach(one -> addEntry(one.column, one.encoding, one.start, one.length));
     page.clear();
-    writeHead(rowCount, encoded.size());
+    boolean shares =
+        encoded.stream().anyMatch(one -> one.column.key().family() == ColumnKey.SHARED);
+    writeHead(shares ? PageLayout.VERSION : PageLayout.UNSHARED_VERSION, rowCount, encoded.size());
     encoded.forEach(one -> page.bytes(sections.payload().array(), one.start, one.length));
     ByteBuffer bytes = ByteBuffer.wrap(page.array(), 0, page.length()).asReadOnlyBuffer();
     if (page.length() > KEPT_BYTES_MAX) {
@@ -77,7 +79,7 @@ public final class PageEncoder implements AutoCloseable {
     directory.u32(Checksum.of(sections.payload().array(), start, length));
   }
 
-  private void writeHead(int rowCount, int columnCount) {
+  private void writeHead(int version, int rowCount, int columnCount) {
     byte[] stored = directory.array();
     int storedLength = directory.length();
     int codec = SectionLayout.SECTION_RAW;
@@ -88,7 +90,7 @@ public final class PageEncoder implements AutoCloseable {
       storedLength = compressed.length;
     }
     page.u32(PageLayout.MAGIC);
-    page.u8(PageLayout.VERSION);
+    page.u8(version);
     page.u8(codec);
     page.u8(0);
     page.u8(0);

@@ -21,6 +21,12 @@ final class PageLayout {
   /** Each version has only added features, so any earlier page is also a valid current one. */
   static final int VERSION = 3;
 
+  /**
+   * What a page without {@linkplain ColumnKey#SHARED shared} columns states. During an upgrade,
+   * shards copy span pages to front servers that would reject {@link #VERSION}.
+   */
+  static final int UNSHARED_VERSION = 2;
+
   static final int HEADER_LENGTH = 28;
   static final int CRC_OFFSET = 24;
 

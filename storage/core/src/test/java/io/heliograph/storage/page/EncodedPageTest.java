@@ -37,6 +37,12 @@ class EncodedPageTest {
     }
   }
 
+  /** A front server of the previous release reads copies of such pages. */
+  @Test
+  void page_without_shared_columns_states_version_2() {
+    assertThat(smallPage()[Integer.BYTES]).isEqualTo((byte) 2);
+  }
+
   @Test
   void every_flipped_bit_is_detected() {
     byte[] page = smallPage();
