@@ -99,7 +99,9 @@ final class WireCompatibility {
   private void compareComponents(Pair types, Definition was, Definition is) {
     List<String> before = was.names();
     List<String> after = is.names();
-    if (after.size() < before.size()
+    // A reader skips the components after those that it knows, so a request may lose its last ones.
+    if ((after.size() < before.size()
+            && (types.isResponse || !before.subList(0, after.size()).equals(after)))
         || before.stream()
             .anyMatch(
                 name -> after.contains(name) && after.indexOf(name) != before.indexOf(name))) {
