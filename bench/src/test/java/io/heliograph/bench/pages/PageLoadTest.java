@@ -75,7 +75,8 @@ final class PageLoadTest {
 
   @Test
   void estimateWithoutAShard_isPartial() {
-    String statistics = "{'estimate':{},'warnings':['the sample was reduced','no shard']}";
+    String statistics =
+        "{'estimate':{},'warnings':['reduced','no shard'],'warningKinds':{'reduced':'WARNING_KIND_SAMPLE_REDUCED'}}";
 
     assertThat(response(SEARCH, 200, "{'statistics':" + statistics + "}").problem())
         .contains(new Problem(Kind.PARTIAL, SEARCH + ": no shard"));
