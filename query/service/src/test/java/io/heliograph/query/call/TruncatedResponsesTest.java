@@ -6,6 +6,7 @@ import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.ExplainRequest;
 import io.heliograph.api.v1.ExplainResponse;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.WarningKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,8 @@ class TruncatedResponsesTest {
     QueryStatistics found =
         finishSampled(
             QueryStatistics.newBuilder()
-                .addWarnings("search time limit exceeded (30s); narrow the query"));
+                .addWarnings("time limit")
+                .putWarningKinds("time limit", WarningKind.WARNING_KIND_QUERY_LIMIT));
 
     assertThat(TruncatedResult.isTruncated(found)).isTrue();
     assertThat(TruncatedResult.coverage(found))
