@@ -22,7 +22,7 @@ final class PageLayout {
   static final int VERSION = 3;
 
   /**
-   * What a page without {@linkplain ColumnKey#SHARED shared} columns states. During an upgrade,
+   * The version of a page without {@linkplain ColumnKey#SHARED shared} columns. During an upgrade,
    * shards copy span pages to front servers that would reject {@link #VERSION}.
    */
   static final int UNSHARED_VERSION = 2;
