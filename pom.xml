@@ -121,6 +121,7 @@
       <!-- Pins a dependency of Kafka's client, whose own version has CVE-2026-59949. -->
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.17.1</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version></dependency>
+      <dependency><groupId>com.carrotsearch</groupId><artifactId>hppc</artifactId><version>0.13.0</version></dependency>
       <!-- Pins a dependency of Kafka's brokers. -->
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-3</version></dependency>

@@ -1,8 +1,8 @@
 package io.heliograph.logindex.pattern;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.logindex.pattern.PatternSummary.Group;
 import io.heliograph.storage.page.BytesDictionary;
-import io.heliograph.storage.table.IndexSort;
 import java.util.Map;
 
 /**
@@ -77,8 +77,8 @@ final class SummaryReduction {
     int[] kept = counts.templates();
     long left = limitBytes / 2;
     for (int cell :
-        IndexSort.sorted(
-            kept.length, (one, other) -> Long.compare(counts.count(other), counts.count(one)))) {
+        IndirectSort.mergesort(
+            0, kept.length, (one, other) -> Long.compare(counts.count(other), counts.count(one)))) {
       left -= cellBytes(kept[cell]);
       kept[cell] = left < 0 ? OMITTED : kept[cell];
     }

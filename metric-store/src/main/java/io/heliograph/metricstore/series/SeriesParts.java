@@ -14,6 +14,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
+import org.apache.lucene.util.StringHelper;
 
 /**
  * The four parts of a series' identity, encoded by {@link CanonicalOtlp}. The arrays are shared and
@@ -51,7 +52,7 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
 
   /** The hash of one part. */
   public static long[] hash(byte[] part) {
-    return Murmur3.hash(part);
+    return StringHelper.murmurhash3_x64_128(part, 0, part.length, 0);
   }
 
   /** The identity of the series whose parts have these hashes. */

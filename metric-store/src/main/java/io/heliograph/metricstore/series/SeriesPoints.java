@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.series;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.metricstore.series.PointShape.Presence;
 import io.heliograph.wire.metric.HistogramFlags;
 import java.util.Arrays;
@@ -445,7 +446,7 @@ public final class SeriesPoints {
         return new SeriesPoints(this);
       }
       SeriesPoints unordered = new SeriesPoints(this);
-      int[] order = StableOrder.byTime(times, size);
+      int[] order = IndirectSort.mergesort(0, size, (a, b) -> Long.compare(times[a], times[b]));
       Builder ordered = new Builder(shape, size);
       int next = 0;
       while (next < size) {

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.join;
 
-import io.heliograph.storage.table.IndexSort;
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.tracestore.join.CountedCalls.Basis;
 import io.heliograph.tracestore.page.CallFinder;
 import io.heliograph.tracestore.page.CallSpans;
@@ -174,8 +174,8 @@ final class SplitSpans {
   void sort(int trace) {
     int first = firsts[trace];
     int[] order =
-        IndexSort.sorted(
-            ends[trace] - first, (left, right) -> compare(first + left, first + right));
+        IndirectSort.mergesort(
+            0, ends[trace] - first, (left, right) -> compare(first + left, first + right));
     long[] unsorted = Arrays.copyOfRange(fields, FIELDS * first, FIELDS * ends[trace]);
     for (int i = 0; i < order.length; i++) {
       System.arraycopy(unsorted, FIELDS * order[i], fields, FIELDS * (first + i), FIELDS);

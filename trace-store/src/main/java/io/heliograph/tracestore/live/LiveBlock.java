@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.live;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
@@ -9,7 +10,6 @@ import io.heliograph.storage.index.TermFilter;
 import io.heliograph.storage.page.LivePage;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.partition.RefCount;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.storage.table.LongMap;
 import io.heliograph.storage.view.LiveSource;
 import io.heliograph.tracestore.page.ResourceTerms;
@@ -129,7 +129,8 @@ public final class LiveBlock implements LiveSource {
 
   private LivePage buildPage() {
     int[] order =
-        IndexSort.sorted(
+        IndirectSort.mergesort(
+            0,
             to - from,
             (left, right) -> {
               int byTrace = table.traceId(from + left).compareTo(table.traceId(from + right));

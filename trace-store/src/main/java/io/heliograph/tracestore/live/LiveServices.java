@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.live;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.page.ResourceService;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -66,7 +66,8 @@ final class LiveServices {
     int[] groupSizes = new int[count()];
     int groupCount = 0;
     int shared = -1;
-    for (int service : IndexSort.sorted(count(), (a, b) -> sortKeys[a].compareTo(sortKeys[b]))) {
+    for (int service :
+        IndirectSort.mergesort(0, count(), (a, b) -> sortKeys[a].compareTo(sortKeys[b]))) {
       boolean isAlone = 2L * sizes[service] >= pageSpans;
       if (!isAlone && (shared < 0 || groupSizes[shared] + sizes[service] > pageSpans)) {
         shared = groupCount++;

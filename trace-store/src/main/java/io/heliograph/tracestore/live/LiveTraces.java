@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.live;
 
-import io.heliograph.storage.table.IndexSort;
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.storage.table.SlotTable;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Arrays;
@@ -112,7 +112,8 @@ final class LiveTraces {
   void chooseOldest(BitSet chosen, long wantedBytes) {
     long chosenBytes = bytes(chosen);
     int[] byAge =
-        IndexSort.sorted(size, (left, right) -> Long.signum(updatedAt[left] - updatedAt[right]));
+        IndirectSort.mergesort(
+            0, size, (left, right) -> Long.signum(updatedAt[left] - updatedAt[right]));
     for (int i = 0; i < size && chosenBytes < wantedBytes; i++) {
       if (!chosen.get(byAge[i])) {
         chosen.set(byAge[i]);
@@ -165,7 +166,8 @@ final class LiveTraces {
     int[] firstRows = new int[size + 1];
     int next = 0;
     for (int trace :
-        IndexSort.sorted(size, (left, right) -> Long.compare(starts[left], starts[right]))) {
+        IndirectSort.mergesort(
+            0, size, (left, right) -> Long.compare(starts[left], starts[right]))) {
       firstRows[trace] = next;
       next += chosen.get(trace) ? counts[trace] : 0;
     }
@@ -178,7 +180,8 @@ final class LiveTraces {
     if (to - from > SMALL) {
       int[] part = Arrays.copyOfRange(rows, from, to);
       int[] order =
-          IndexSort.sorted(
+          IndirectSort.mergesort(
+              0,
               part.length,
               (left, right) -> Long.compare(view.start(part[left]), view.start(part[right])));
       for (int i = 0; i < order.length; i++) {

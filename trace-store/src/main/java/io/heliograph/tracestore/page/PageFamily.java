@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.page;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.tree.SpanParents;
 import java.util.Arrays;
@@ -132,7 +132,8 @@ final class PageFamily implements SpanParents.Spans {
     if (byStart.length < members.length) {
       LongColumn starts = page.starts();
       byStart =
-          IndexSort.sorted(
+          IndirectSort.mergesort(
+              0,
               members.length,
               (left, right) -> Long.compare(starts.at(row(left)), starts.at(row(right))));
     }

@@ -1,10 +1,10 @@
 package io.heliograph.tracestore.read;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.LongColumn;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.page.SpanEncoder;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.span.TraceId;
@@ -45,7 +45,8 @@ final class PageParts {
 
   /** Writes some rows of the trace. */
   void write(int[] rows, SearchBudget budget) {
-    for (int i : IndexSort.sorted(rows.length, (left, right) -> order(rows[left], rows[right]))) {
+    for (int i :
+        IndirectSort.mergesort(0, rows.length, (left, right) -> order(rows[left], rows[right]))) {
       budget.checkTime();
       begin(rows[i]);
       encoder.write(traceId, rows[i], OtlpTag.ScopeItems.ITEMS);

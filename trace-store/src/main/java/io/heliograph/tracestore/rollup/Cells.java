@@ -1,9 +1,9 @@
 package io.heliograph.tracestore.rollup;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.rollup.SliceTable;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.red.Red;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -199,7 +199,7 @@ final class Cells {
   private int[] orderByKey() {
     int keyCount = Arrays.stream(codes, 0, size).max().orElse(0) / 2 + 1;
     if (keyCount > 64L * size) {
-      return IndexSort.sorted(size, (left, right) -> key(left) - key(right));
+      return IndirectSort.mergesort(0, size, (left, right) -> key(left) - key(right));
     }
     int[] starts = new int[keyCount + 1];
     for (int span = 0; span < size; span++) {

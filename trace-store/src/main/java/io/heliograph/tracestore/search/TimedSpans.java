@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.search;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.tree.CriticalPath;
 import io.heliograph.tracestore.tree.SelfTimes;
 import io.heliograph.tracestore.tree.SpanFlags;
@@ -102,7 +102,7 @@ final class TimedSpans implements SpanParents.Spans {
   /** Sorts the spans independently of arrival order, so results do not depend on page layout. */
   private int[] order() {
     if (order.length < size) {
-      order = IndexSort.sorted(size, this::compare);
+      order = IndirectSort.mergesort(0, size, this::compare);
     }
     return order;
   }
@@ -165,7 +165,7 @@ final class TimedSpans implements SpanParents.Spans {
             .thenComparingLong(span -> parentSpanIds[span])
             .thenComparing(span -> names.get(services[span]));
     SpanTable table = new SpanTable(size);
-    for (int span : IndexSort.sorted(size, byContent::compare)) {
+    for (int span : IndirectSort.mergesort(0, size, byContent::compare)) {
       int row = table.add(1);
       table.spanIds()[row] = spanIds[span];
       table.parentSpanIds()[row] = parentSpanIds[span];

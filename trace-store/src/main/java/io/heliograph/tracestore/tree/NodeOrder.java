@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.tree;
 
-import io.heliograph.storage.table.IndexSort;
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
@@ -36,7 +36,7 @@ final class NodeOrder {
     }
     int nodeBits = Integer.SIZE - Integer.numberOfLeadingZeros(count);
     if (count > 0 && (maxTime - minTime) >>> (Long.SIZE - 1 - nodeBits) != 0) {
-      return IndexSort.sorted(count, this::compare);
+      return IndirectSort.mergesort(0, count, this::compare);
     }
     long[] keys = new long[count];
     for (int node = 0; node < count; node++) {
@@ -70,7 +70,8 @@ final class NodeOrder {
     if (to - from > 1) {
       int[] nodes = Arrays.copyOfRange(order, from, to);
       int[] positions =
-          IndexSort.sorted(nodes.length, (left, right) -> compareTies(nodes[left], nodes[right]));
+          IndirectSort.mergesort(
+              0, nodes.length, (left, right) -> compareTies(nodes[left], nodes[right]));
       for (int i = 0; i < nodes.length; i++) {
         order[from + i] = nodes[positions[i]];
       }

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.tree;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.table.IndexSort;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +25,8 @@ final class ServiceOrder {
       totals[spans.service(span)] += spans.duration(span);
     }
     int[] order =
-        IndexSort.sorted(
+        IndirectSort.mergesort(
+            0,
             services.size(),
             (left, right) -> {
               int byTotal = Double.compare(totals[right], totals[left]);

@@ -2,6 +2,7 @@ package io.heliograph.analysis.errors;
 
 import static io.heliograph.analysis.errors.scan.ExceptionReads.PROPAGATION_NANOS;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Ints;
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
@@ -9,7 +10,6 @@ import io.heliograph.analysis.errors.scan.GroupSample;
 import io.heliograph.analysis.errors.scan.Recording;
 import io.heliograph.analysis.errors.scan.Recordings;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.table.IndexSort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -168,7 +168,8 @@ final class Occurrences {
   private static List<Occurrence> sortedByTime(List<Occurrence> all) {
     long[] times = all.stream().mapToLong(Occurrence::unixNanos).toArray();
     int[] order =
-        IndexSort.sorted(
+        IndirectSort.mergesort(
+            0,
             times.length,
             (left, right) ->
                 times[left] == times[right]

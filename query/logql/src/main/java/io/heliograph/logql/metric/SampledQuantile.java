@@ -1,11 +1,11 @@
 package io.heliograph.logql.metric;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.syntax.RangeAggregation;
 import io.heliograph.storage.estimate.EstimatedValue;
-import io.heliograph.storage.table.IndexSort;
 import java.util.Arrays;
 import java.util.LongSummaryStatistics;
 
@@ -60,7 +60,7 @@ final class SampledQuantile implements PartialAggregate {
   public EstimatedValue estimate(RangeAggregation aggregation, SampledTotal.Margin margin) {
     double quantile = aggregation.parameter().orElseThrow();
     int[] order =
-        IndexSort.sorted(size, (one, other) -> Double.compare(values[one], values[other]));
+        IndirectSort.mergesort(0, size, (one, other) -> Double.compare(values[one], values[other]));
     LongSummaryStatistics all = Arrays.stream(weights, 0, size).summaryStatistics();
     double rank = quantile * all.getSum();
     double variance =

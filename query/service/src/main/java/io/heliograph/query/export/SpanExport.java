@@ -1,5 +1,6 @@
 package io.heliograph.query.export;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
@@ -11,7 +12,6 @@ import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.page.SpanEncoder;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
@@ -71,7 +71,8 @@ record SpanExport(String query) implements ItemScan {
     LongColumn starts = page.starts();
     Slice span = new Slice();
     for (int i :
-        IndexSort.sorted(rows.length, (a, b) -> byOrigin(resources, scopes, rows[a], rows[b]))) {
+        IndirectSort.mergesort(
+            0, rows.length, (a, b) -> byOrigin(resources, scopes, rows[a], rows[b]))) {
       out.item(
           origins.resource((int) resources.at(rows[i])),
           origins.scope((int) scopes.at(rows[i])),

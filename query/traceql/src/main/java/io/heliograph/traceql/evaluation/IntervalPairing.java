@@ -1,7 +1,7 @@
 package io.heliograph.traceql.evaluation;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.traceql.syntax.IntervalPoint.Choice;
 import io.heliograph.traceql.table.Intervals;
 import io.heliograph.traceql.table.Intervals.Points;
@@ -167,7 +167,8 @@ final class IntervalPairing {
   private void resolveByTime(Points from, Points to, int[] origins) {
     int[] setOfPoint = setsOf(from);
     int[] sorted =
-        IndexSort.sorted(
+        IndirectSort.mergesort(
+            0,
             from.count(),
             (left, right) ->
                 setOfPoint[left] == setOfPoint[right]

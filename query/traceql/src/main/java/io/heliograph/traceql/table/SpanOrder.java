@@ -1,6 +1,6 @@
 package io.heliograph.traceql.table;
 
-import io.heliograph.storage.table.IndexSort;
+import com.carrotsearch.hppc.sorting.IndirectSort;
 
 /** Sorts rows by start time, then span ID, then row number. */
 public record SpanOrder(SpanColumnTable spans) {
@@ -17,7 +17,7 @@ public record SpanOrder(SpanColumnTable spans) {
   /** The rows in order. */
   public int[] sorted(int[] rows) {
     int[] positions =
-        IndexSort.sorted(rows.length, (left, right) -> compare(rows[left], rows[right]));
+        IndirectSort.mergesort(0, rows.length, (left, right) -> compare(rows[left], rows[right]));
     int[] sorted = new int[rows.length];
     for (int position = 0; position < sorted.length; position++) {
       sorted[position] = rows[positions[position]];

@@ -1,10 +1,10 @@
 package io.heliograph.storage.search;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
-import io.heliograph.storage.table.IndexSort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -136,7 +136,8 @@ public final class PageSampler {
   /* The n-th page is near n times the golden ratio, modulo 1, of the way through the range. */
   private static ScannedPage[] spread(List<ScannedPage> byTime, long phase) {
     int[] visits =
-        IndexSort.sorted(
+        IndirectSort.mergesort(
+            0,
             byTime.size(),
             (one, other) -> Long.compare(phase + one * GOLDEN_RATIO, phase + other * GOLDEN_RATIO));
     ScannedPage[] spread = new ScannedPage[visits.length];

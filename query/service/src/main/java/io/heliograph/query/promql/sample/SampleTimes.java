@@ -1,8 +1,8 @@
 package io.heliograph.query.promql.sample;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import com.google.common.primitives.Ints;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.metricstore.series.StableOrder;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -99,7 +99,7 @@ final class SampleTimes {
 
   /** The sample indexes in time order. */
   int[] sorted() {
-    return StableOrder.byTime(times, size);
+    return IndirectSort.mergesort(0, size, (a, b) -> Long.compare(times[a], times[b]));
   }
 
   /**

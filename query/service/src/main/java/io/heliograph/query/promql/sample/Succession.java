@@ -1,6 +1,6 @@
 package io.heliograph.query.promql.sample;
 
-import io.heliograph.metricstore.series.StableOrder;
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.promql.series.SampleRange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class Succession {
       succession.measure(sender, own);
     }
     int previous = -1;
-    for (int sample : StableOrder.byTime(all, size)) {
+    for (int sample : IndirectSort.mergesort(0, size, (a, b) -> Long.compare(all[a], all[b]))) {
       if (previous >= 0 && senders[sample] != senders[previous]) {
         succession.changes++;
         succession.hasSimultaneousSamples |= all[sample] == all[previous];

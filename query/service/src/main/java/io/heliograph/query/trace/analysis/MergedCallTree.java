@@ -1,8 +1,8 @@
 package io.heliograph.query.trace.analysis;
 
+import com.carrotsearch.hppc.sorting.IndirectSort;
 import io.heliograph.api.v1.ComparedCall;
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.read.StoredTree;
 import io.heliograph.tracestore.tree.SpanFlags;
 import io.heliograph.tracestore.tree.TraceTree;
@@ -134,7 +134,8 @@ final class MergedCallTree {
   }
 
   private int[] byOffset() {
-    return IndexSort.sorted(
+    return IndirectSort.mergesort(
+        0,
         calls.size(),
         (left, right) -> Double.compare(offset(calls.get(left)), offset(calls.get(right))));
   }

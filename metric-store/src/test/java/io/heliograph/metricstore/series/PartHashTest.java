@@ -9,12 +9,12 @@ import java.nio.ByteOrder;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class Murmur3Test {
+class PartHashTest {
 
   /** Releases derived series IDs from Guava's hash. */
   @Test
   void hash_ofEveryLength_equalsGuavas() {
-    SplittableRandom random = Seeds.random("Murmur3Test");
+    SplittableRandom random = Seeds.random("PartHashTest");
     for (int length = 0; length < 200; length++) {
       byte[] bytes = new byte[length];
       random.nextBytes(bytes);
@@ -22,7 +22,7 @@ class Murmur3Test {
           ByteBuffer.wrap(Hashing.murmur3_128().hashBytes(bytes).asBytes())
               .order(ByteOrder.LITTLE_ENDIAN);
 
-      assertThat(Murmur3.hash(bytes)).containsExactly(expected.getLong(), expected.getLong());
+      assertThat(SeriesParts.hash(bytes)).containsExactly(expected.getLong(), expected.getLong());
     }
   }
 }
