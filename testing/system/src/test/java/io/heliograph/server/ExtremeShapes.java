@@ -96,7 +96,8 @@ final class ExtremeShapes {
         add.accept("links", (r, v) -> links((Spans) r, v));
         add.accept("large-trace", (r, v) -> largeTrace((Spans) r, v));
         add.accept("many-peers", (r, v) -> manyPeers((Spans) r, v));
-        add.accept("exceptions", (r, v) -> exceptions((Spans) r, v));
+        add.accept("exceptions", (r, v) -> exceptions((Spans) r, v, 20_000));
+        add.accept("tiny-exceptions", (r, v) -> exceptions((Spans) r, v, 1));
       }
       case EXPORT_SIGNAL_LOGS -> {
         add.accept("exceptions", attributes(12 * MIB, v -> v.exception(v.anyUpTo(20_000))));
@@ -254,16 +255,19 @@ final class ExtremeShapes {
     }
   }
 
-  private static void exceptions(Spans spans, ExtremeValues values) {
+  private static void exceptions(Spans spans, ExtremeValues values, int framesMax) {
     for (int left = values.upTo(12 * MIB); left > 0; ) {
-      Span.Event event =
-          Span.Event.newBuilder()
-              .setName("exception")
-              .setTimeUnixNano(spans.unixNanos)
-              .addAllAttributes(values.exception(values.anyUpTo(20_000)))
-              .build();
-      spans.add(spans.next(NAME).addEvents(event));
-      left -= event.getSerializedSize();
+      Span.Builder span = spans.next(NAME);
+      for (int frames = 0; frames < 100; ) {
+        int count = values.anyUpTo(framesMax);
+        span.addEventsBuilder()
+            .setName("exception")
+            .setTimeUnixNano(spans.unixNanos)
+            .addAllAttributes(values.exception(count));
+        frames += count;
+      }
+      spans.add(span);
+      left -= span.build().getSerializedSize();
     }
   }
 

@@ -18,6 +18,7 @@ import io.heliograph.api.v1.GetErrorGroupResponse;
 import io.heliograph.api.v1.ListErrorGroupsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.UpdateErrorGroupRequest;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.testkit.Seeds;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -191,6 +193,19 @@ class ErrorApiTest {
     ListErrorGroupsRequest wholePages = request().setRange(range(-9_000, 9_000)).build();
     assertThat(errors.listErrorGroups(wholePages).getGroups(0).getCount()).isEqualTo(4);
     assertThat(errors.listErrorGroups(wholePages).getStatistics().getPagesDecoded()).isZero();
+  }
+
+  @Test
+  void exceptionsOfAPage_areReservedWhileTheyAreRead() {
+    DECLINED.log(server, Collections.nCopies(4_000, DECLINED.logRecord(10, 1)));
+    server.tick();
+    MemoryBudget memory = server.memoryOf(QueryFixture.TENANT);
+    memory.reserve("test", memory.freeBytes() - 1_500_000);
+
+    assertThatThrownBy(() -> list(request())).hasMessageContaining("memory");
+
+    memory.chargeTotal("test", 0);
+    assertThat(types(request())).containsExactly("shop.Declined");
   }
 
   @Test

@@ -23,6 +23,9 @@ record ExceptionRow(
     Context context,
     Supplier<Bytes> stackTrace) {
 
+  /** The approximate memory of a row whose exception is unique. */
+  static final long BYTES = 512;
+
   /** The span that recorded the exception, or a log record's trace context. Absent IDs are 0. */
   record Context(
       long traceIdHigh, long traceIdLow, long spanId, boolean isLog, double samplingWeight) {}

@@ -80,6 +80,7 @@ final class ExceptionScan {
     Duration stopAt = budget.timeLeft().minus(timeLimit);
     for (var rows = pages.next(); rows.isPresent(); rows = pages.next()) {
       rows.get().forEach(variants::add);
+      budget.release(ExceptionRow.BYTES * rows.get().size());
       if (stopAt.isPositive() && budget.timeLeft().compareTo(stopAt) < 0) {
         collector.warn(List.of(Warning.other(HISTORY_WARNING)));
         break;
@@ -102,9 +103,11 @@ final class ExceptionScan {
           collector.add(new Recordings(source, List.of(row.recording())), 0);
         }
       }
+      budget.release(ExceptionRow.BYTES * rows.get().size());
     }
   }
 
+  /** The caller releases the rows that it has consumed. */
   private ParallelPageEvaluator<List<Grouping.Row>> scan(RestOfPages rest, TimeRange rowRange) {
     PageScan scan = reader.snapshot().scan(rest, rowRange, ScanOrder.NEWEST_FIRST, budget);
     return reader
@@ -115,12 +118,15 @@ final class ExceptionScan {
               PageReader page = scanned.openMasked();
 
               RowSet rows = scanned.mask().visibleRows(page);
-              List<ExceptionRow> found = rows.isEmpty() ? List.of() : store.read(page);
+              List<ExceptionRow> found =
+                  rows.isEmpty() ? List.of() : store.readReserved(page, budget);
               if (!found.isEmpty() && rest.isCovered(scanned)) {
                 rows.and(rest.rows(scanned, store.rowTimes(page)));
               }
-              return Optional.of(
-                  grouping.of(found.stream().filter(each -> rows.contains(each.row())).toList()));
+              List<Grouping.Row> kept =
+                  grouping.of(found.stream().filter(each -> rows.contains(each.row())).toList());
+              budget.release(ExceptionRow.BYTES * (found.size() - kept.size()));
+              return Optional.of(kept);
             });
   }
 }

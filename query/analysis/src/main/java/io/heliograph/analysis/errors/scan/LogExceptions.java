@@ -24,8 +24,7 @@ import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -72,10 +71,10 @@ enum LogExceptions implements ExceptionStore {
   }
 
   @Override
-  public List<ExceptionRow> read(PageReader reader) {
+  public void read(PageReader reader, Consumer<ExceptionRow> found) {
     RecordPage page = new RecordPage(reader);
     RowSet all = RowSet.all(page.rowCount());
-    Rows rows = new Rows(reader, page);
+    Rows rows = new Rows(reader, page, found);
     ExceptionColumns columns = new ExceptionColumns(page.attributes(Level.ITEM));
     LongColumn severities = page.severities();
     for (int row : all.where(one -> columns.has(one) && !isDebug(severities.at(one))).toArray()) {
@@ -98,7 +97,6 @@ enum LogExceptions implements ExceptionStore {
                 exception -> rows.add(row, exception.withCustomKey(columns.customKey(row)), body));
       }
     }
-    return rows.found;
   }
 
   /**
@@ -110,18 +108,19 @@ enum LogExceptions implements ExceptionStore {
 
   /** The exceptions of one page. */
   private static final class Rows {
-    final List<ExceptionRow> found = new ArrayList<>();
+    private final Consumer<ExceptionRow> found;
     private final RecordPage page;
     private final Supplier<Origins> origins;
 
-    Rows(PageReader reader, RecordPage page) {
+    Rows(PageReader reader, RecordPage page, Consumer<ExceptionRow> found) {
       this.page = page;
+      this.found = found;
       origins = Suppliers.memoize(() -> new Origins(reader, page.attributes(Level.RESOURCE)));
     }
 
     void add(int row, ParsedException exception, Supplier<Bytes> stackTrace) {
       Origins.Hashed origin = origins.get().at(page.resourceRow(row), page.scopeRow(row));
-      found.add(
+      found.accept(
           new ExceptionRow(
               row, origin, exception, page.orderTimes().at(row), 0, context(row), stackTrace));
     }

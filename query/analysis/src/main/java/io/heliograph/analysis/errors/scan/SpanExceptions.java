@@ -26,9 +26,9 @@ import io.heliograph.tracestore.span.SpanField;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
 import io.heliograph.tracestore.span.TraceId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Reads exceptions from span events, and from the attributes of spans. Immutable. */
@@ -67,9 +67,9 @@ enum SpanExceptions implements ExceptionStore {
   }
 
   @Override
-  public List<ExceptionRow> read(PageReader reader) {
+  public void read(PageReader reader, Consumer<ExceptionRow> found) {
     SpanPage page = new SpanPage(reader);
-    Rows rows = new Rows(reader, page);
+    Rows rows = new Rows(reader, page, found);
     ExceptionColumns eventColumns = new ExceptionColumns(page.attributes(Level.EVENT));
     ExceptionColumns spanColumns = new ExceptionColumns(page.attributes(Level.ITEM));
     if (!eventColumns.isEmpty()) {
@@ -88,7 +88,6 @@ enum SpanExceptions implements ExceptionStore {
         rows.add(spanColumns, span, span, Long.MAX_VALUE, "");
       }
     }
-    return rows.found;
   }
 
   private static LongColumn eventOffsets(SpanPage page) {
@@ -99,13 +98,14 @@ enum SpanExceptions implements ExceptionStore {
 
   /** The exceptions of one page. */
   private static final class Rows {
-    final List<ExceptionRow> found = new ArrayList<>();
+    private final Consumer<ExceptionRow> found;
     private final SpanPage page;
     private final Supplier<Origins> origins;
     private final Supplier<int[]> traceOfSpan;
 
-    Rows(PageReader reader, SpanPage page) {
+    Rows(PageReader reader, SpanPage page, Consumer<ExceptionRow> found) {
       this.page = page;
+      this.found = found;
       origins = Suppliers.memoize(() -> new Origins(reader, page.attributes(Level.RESOURCE)));
       traceOfSpan = Suppliers.memoize(() -> page.traces().firstValues(page.traces().count()));
     }
@@ -124,7 +124,7 @@ enum SpanExceptions implements ExceptionStore {
           parsed.customKey().isEmpty() ? parsed.withCustomKey(spanKey) : parsed;
       long offset = Math.max(0, Math.min(offsetNanos, page.durations().at(span)));
       TraceId trace = page.traces().id(traceOfSpan.get()[span]);
-      found.add(
+      found.accept(
           new ExceptionRow(
               span,
               origins.get().at((int) page.resources().at(span), (int) page.scopes().at(span)),

@@ -66,19 +66,22 @@ final class StackTraceSearch {
       ExceptionStore store, ScannedPage scanned, SearchBudget budget) {
     PageReader page = scanned.openMasked();
     RowSet visible = scanned.mask().visibleRows(page);
-    List<ExceptionRow> rows = store.read(page);
-    return new Grouping(request.rules, budget)
-            .of(
-                rows.stream()
-                    .filter(row ->
-                        visible.contains(row.row()) && request.range.contains(row.unixNanos()))
-                    .toList())
-            .stream()
-            .filter(grouped -> grouped.source().isSameAs(request.source))
-            .map(grouped -> grouped.row().stackTrace().get())
-            .map(text ->
-                text.length() > BYTES_MAX ? Bytes.copyOf(text.unsafeArray(), 0, BYTES_MAX) : text)
-            .max(BY_LENGTH);
+    List<ExceptionRow> rows = store.readReserved(page, budget);
+    Optional<Bytes> text =
+        new Grouping(request.rules, budget)
+                .of(
+                    rows.stream()
+                        .filter(row ->
+                            visible.contains(row.row()) && request.range.contains(row.unixNanos()))
+                        .toList())
+                .stream()
+                .filter(grouped -> grouped.source().isSameAs(request.source))
+                .map(grouped -> grouped.row().stackTrace().get())
+                .map(one ->
+                    one.length() > BYTES_MAX ? Bytes.copyOf(one.unsafeArray(), 0, BYTES_MAX) : one)
+                .max(BY_LENGTH);
+    budget.release(ExceptionRow.BYTES * rows.size());
+    return text;
   }
 
   Bytes longest() {

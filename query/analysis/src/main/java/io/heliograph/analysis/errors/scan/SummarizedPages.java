@@ -24,20 +24,19 @@ final class SummarizedPages {
   private static final Cache<PageReader, List<ExceptionRow>> LATEST =
       CacheBuilder.newBuilder().weakKeys().weakValues().build();
 
-  /** The approximate memory of a row whose exception is unique. */
-  private static final long ROW_BYTES = 512;
-
   private SummarizedPages() {}
 
   /** Copies the stack traces out of the page. Summaries keep one for each hash. */
-  private static List<ExceptionRow> detached(List<ExceptionRow> rows) {
+  private static List<ExceptionRow> detached(ExceptionStore store, PageReader page) {
     Map<Long, Bytes> stacks = new HashMap<>(Map.of(ParsedException.NO_STACK, Bytes.EMPTY));
-    List<ExceptionRow> copies = new ArrayList<>(rows.size());
-    for (ExceptionRow row : rows) {
-      copies.add(
-          row.withStackTrace(
-              stacks.computeIfAbsent(row.exception().stackHash(), _ -> row.stackTrace().get())));
-    }
+    List<ExceptionRow> copies = new ArrayList<>();
+    store.read(
+        page,
+        row -> {
+          Bytes stack =
+              stacks.computeIfAbsent(row.exception().stackHash(), _ -> row.stackTrace().get());
+          copies.add(row.withStackTrace(stack));
+        });
     return copies;
   }
 
@@ -45,7 +44,7 @@ final class SummarizedPages {
   private static long sizeBytes(List<ExceptionRow> rows) {
     Set<Long> stacks = new HashSet<>();
     Set<Long> variants = new HashSet<>();
-    long bytes = ROW_BYTES * rows.size();
+    long bytes = ExceptionRow.BYTES * rows.size();
     for (ExceptionRow row : rows) {
       bytes += stacks.add(row.exception().stackHash()) ? row.stackTrace().get().length() : 0;
       bytes += variants.add(row.variantId()) ? row.origin().origin().length() : 0;
@@ -61,7 +60,7 @@ final class SummarizedPages {
       BiConsumer<S, ExceptionRow> adder) {
     // Not computeIfAbsent: a query must not wait for a lock that a lane holds while it parses.
     List<ExceptionRow> found =
-        Objects.requireNonNullElseGet(LATEST.getIfPresent(page), () -> detached(store.read(page)));
+        Objects.requireNonNullElseGet(LATEST.getIfPresent(page), () -> detached(store, page));
     LATEST.put(page, found);
     if (!found.isEmpty()) {
       slices.holds(sizeBytes(found));
