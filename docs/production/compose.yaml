@@ -1,4 +1,4 @@
-# Three Kafka brokers and two shards of two servers, on one machine. See ../production.md.
+# Three Kafka brokers and two shards of two servers, on one machine. See ../cluster.md.
 # It needs heliograph.yaml and the directory keys beside this file.
 name: heliograph
 

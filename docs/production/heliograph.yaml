@@ -1,4 +1,4 @@
-# The settings that all servers of the cluster share. ../production.md explains them.
+# The settings that all servers of the cluster share. ../cluster.md explains them.
 # Each server also sets cluster.server-name, cluster.address and, unless it is a front server, cluster.shard.
 
 data-dir: /var/lib/heliograph

@@ -16,7 +16,7 @@ image:
 # Servers in each shard. More than one needs kafka.brokers.
 replicas: 1
 
-# The data is spread over shards 0 to shards - 1 (docs/sharding.md). More than one needs kafka.brokers. The servers
+# The data is spread over shards 0 to shards - 1 (docs/cluster.md). More than one needs kafka.brokers. The servers
 # of shard 0 also receive and coordinate queries. Lower this only when the last shard has left the shard map.
 shards: 1
 # Shards that get no new data, but still serve queries for the data that they have.

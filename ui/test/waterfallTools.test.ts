@@ -15,7 +15,7 @@ const TICK_TRACE = "7".repeat(32);
 const SETTLED = "8".repeat(32);
 const GET_SPANS = "**/TraceService/GetSpans";
 
-/** The examples of docs/waterfall.md. */
+/** The examples of docs/ui.md. */
 describe.skipIf(!hasTenants)("the tools of the waterfall", () => {
   const tenant = new Tenant();
   let browser: OpenBrowser;

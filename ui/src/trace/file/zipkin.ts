@@ -29,7 +29,7 @@ export function isZipkinSpan(value: unknown): boolean {
   return isObject(value) && "traceId" in value && "id" in value;
 }
 
-/** The same translation as the receiver's, docs/zipkin.md. */
+/** The same translation as the receiver's, docs/format/zipkin-mapping.md. */
 export function readZipkin(value: readonly unknown[]): FileSpan[] {
   const scopes = scopePool();
   const resources = new Map<string, KeyValueJson[]>();

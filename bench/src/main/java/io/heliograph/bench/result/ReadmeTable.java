@@ -90,11 +90,9 @@ public final class ReadmeTable {
         | benchmark | result |
         |---|---|
         %s
-        ![The speed of each query's first execution, relative to the fastest peer](%s)
-
-        Measured on %s.
+        Measured on %s. [A chart](%s) shows each query's first execution.
         """
-            .formatted(rows, CHART, String.join("; and on ", conditions))
+            .formatted(rows, String.join("; and on ", conditions), CHART)
         + readme.substring(end);
   }
 
@@ -139,17 +137,17 @@ public final class ReadmeTable {
 
   private String dayRow() throws IOException {
     List<Figure> day = read(DAY);
-    return "| Opening the UI on %s with 86 million spans and 36 million log records | the Traces page has its data after %s, the Logs page after %s, and the slowest page after %s |\n"
+    return "| Opening the UI on %s with 86 million spans and 36 million log records | %s; %s; %s |\n"
         .formatted(
             link("a day", DAY),
-            seconds(day, "Traces page", "**%.1f**"),
-            seconds(day, "Logs page", "%.1f"),
-            seconds(day, "slowest page", "%.1f"));
+            seconds(day, "Traces page", "the Traces page", "has its data after **%.1f** s"),
+            seconds(day, "Logs page", "the Logs page", "after %.1f s"),
+            seconds(day, "slowest page", "the slowest page", "after %.1f s"));
   }
 
   private String loadRow() throws IOException {
     List<Figure> load = read(LOAD);
-    return "| %s for %s minutes | %s spans, %s log records and %s data points per second take %s cores; 95 %% of spans are searchable within %s |\n"
+    return "| %s for %s minutes | %s spans, %s log records and %s data points per second take %s cores; %s |\n"
             .formatted(
                 link("Constant ingestion", LOAD),
                 figure(load, "duration", "%.0f"),
@@ -157,11 +155,15 @@ public final class ReadmeTable {
                 figure(load, "log records", "%,.0f"),
                 figure(load, "data points", "%,.0f"),
                 figure(load, "ingestion alone", "%.1f"),
-                seconds(load, "freshness p95", "%.1f"))
-        + "| Opening the UI during that ingestion | an overview page typically takes up to %s, and the slowest page %s; failed page loads: %s%s |\n"
+                seconds(load, "freshness p95", "95 % of spans", "are searchable within %.1f s"))
+        + "| Opening the UI during that ingestion | %s; %s; failed page loads: %s%s |\n"
             .formatted(
-                seconds(load, "slowest median of the overviews", "%.1f"),
-                seconds(load, "slowest median", "%.1f"),
+                seconds(
+                    load,
+                    "slowest median of the overviews",
+                    "an overview page",
+                    "typically takes up to %.1f s"),
+                seconds(load, "slowest median", "the slowest page", "typically takes %.1f s"),
                 figure(load, "failed requests", "%.0f"),
                 partial(load));
   }
@@ -174,20 +176,23 @@ public final class ReadmeTable {
 
   private String spikeRow() throws IOException {
     List<Figure> spike = read(SPIKE);
-    return "| %s, to twice that ingestion rate | %s acknowledged items are lost; errors cause an alert after %s; the slowest query takes %s |\n"
+    return "| %s, to twice that ingestion rate | %s acknowledged items are lost; %s; %s |\n"
         .formatted(
             link("A tenfold spike", SPIKE),
             figure(spike, "lost", "**%,.0f**"),
-            seconds(spike, "from errors to their alert", "%.0f"),
-            seconds(spike, "slowest request", "%.1f"));
+            seconds(spike, "from errors to their alert", "the first alert", "fires after %.0f s"),
+            seconds(spike, "slowest request", "the slowest query", "takes %.1f s"));
   }
 
   private static String link(String text, String result) {
     return "[%s](%s/%s.md)".formatted(text, RESULTS, result);
   }
 
-  private static String seconds(List<Figure> figures, String measure, String format) {
-    return figure(figures, measure, format + " s", "an unknown time");
+  /** Returns a clause such as "the slowest query takes 5.3 s", or says that the time is missing. */
+  private static String seconds(
+      List<Figure> figures, String measure, String subject, String format) {
+    String predicate = figure(figures, measure, format, "");
+    return predicate.isEmpty() ? "no time was measured for " + subject : subject + " " + predicate;
   }
 
   private static String figure(List<Figure> figures, String measure, String format) {

@@ -43,7 +43,7 @@ class ReadmeTableTest {
 
     assertThat(new ReadmeTable(copy).readme())
         .contains(
-            "**5,120** acknowledged items are lost; errors cause an alert after an unknown time;")
+            "**5,120** acknowledged items are lost; no time was measured for the first alert;")
         .contains("; and on 2 busy cores of Abacus, at commit 01234567-dirty.");
   }
 
@@ -57,7 +57,8 @@ class ReadmeTableTest {
         Figure.of("Heliograph", "incomplete results", 7, "loads"));
 
     assertThat(new ReadmeTable(copy).readme())
-        .contains("the slowest page an unknown time", "failed page loads: 0; partial: 7 |");
+        .contains(
+            "no time was measured for the slowest page;", "failed page loads: 0; partial: 7 |");
   }
 
   @Test

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Translation of labels, lines and structured metadata to OTLP, as in docs/loki.md. */
+/**
+ * Translation of labels, lines and structured metadata to OTLP, as in docs/format/loki-mapping.md.
+ */
 final class LineTranslationTest {
 
   private static final String TRACE_ID = "5b8efff798038103d269b633813fc60c";

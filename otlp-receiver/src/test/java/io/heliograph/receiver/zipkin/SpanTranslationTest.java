@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Translation of each Zipkin span field to OTLP, as in docs/zipkin.md. */
+/** Translation of each Zipkin span field to OTLP, as in docs/format/zipkin-mapping.md. */
 final class SpanTranslationTest {
 
   private static final String WHOLE =

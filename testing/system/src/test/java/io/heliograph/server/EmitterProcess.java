@@ -39,7 +39,7 @@ final class EmitterProcess implements AutoCloseable {
     builder.environment().put("OTEL_SERVICE_NAME", service);
     builder.environment().put("OTEL_EXPORTER_OTLP_ENDPOINT", endpoint);
     // A timer would split the exports at random, even between two nested server spans. Without
-    // flags, span metrics count both of those; see docs/rust-and-cpp.md.
+    // flags, span metrics count both of those; see docs/collector.md.
     builder.environment().put("OTEL_BSP_SCHEDULE_DELAY", "600000");
     return new EmitterProcess(builder.start(), output);
   }

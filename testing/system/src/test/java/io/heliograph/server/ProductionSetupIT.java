@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The Compose file and the settings of docs/production.md. Docker Compose validates the file
- * against the Compose specification, which needs no engine; the servers then run in this process.
+ * The Compose file and the settings of docs/cluster.md. Docker Compose validates the file against
+ * the Compose specification, which needs no engine; the servers then run in this process.
  */
 @Timeout(300)
 class ProductionSetupIT {

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades a cluster of the previous release under load, one server at a time, in the order of
- * {@code docs/sharding.md}. It has two shards with two replicas each, and a receiver. These are
+ * {@code docs/cluster.md}. It has two shards with two replicas each, and a receiver. These are
  * processes that share a broker and a bucket. {@code ./heliograph soak} builds the release and runs
  * this test.
  */

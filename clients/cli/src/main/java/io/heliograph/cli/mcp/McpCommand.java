@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "mcp",
     description =
         "Serves query tools to language models over the Model Context Protocol (MCP),"
-            + " on standard input and output or over HTTP (docs/mcp.md).")
+            + " on standard input and output or over HTTP (docs/command-line.md).")
 public final class McpCommand implements Callable<Integer> {
 
   private final Environment environment;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Describes an export, and holds its progress. docs/export.md lists the members. Immutable.
+ * Describes an export, and holds its progress. docs/format/export.md lists the members. Immutable.
  *
  * @param range the resolved time range
  * @param logOffsets the log position, by shard

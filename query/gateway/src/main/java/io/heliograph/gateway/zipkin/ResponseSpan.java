@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Converts an OTLP span to a Zipkin span, following docs/zipkin.md. Missing fields are empty or 0.
- * Immutable.
+ * Converts an OTLP span to a Zipkin span, following docs/format/zipkin-mapping.md. Missing fields
+ * are empty or 0. Immutable.
  */
 final class ResponseSpan {
 
