@@ -1,4 +1,4 @@
-# The command "test --mutants": mutation testing with PIT. See CONTRIBUTING.md.
+# The command "test --mutants": mutation testing with PIT. See testing/README.md.
 #
 # Much of the code is tested from other modules: the deletion of rows in storage/core runs in the
 # tests of trace-store. So PIT runs once, from its command line, on the class paths of all modules
