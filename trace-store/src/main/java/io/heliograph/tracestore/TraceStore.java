@@ -1,5 +1,6 @@
 package io.heliograph.tracestore;
 
+import io.heliograph.tracestore.join.SplitRequests;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceId;
@@ -395,6 +396,24 @@ public final class TraceStore extends PagedSignalStore<LiveSpans> {
       Aggregation<SpanRows, ?> aggregation) {
     return read(
         scope, scan.ends(), budget, reads -> EndedSpanScanner.aggregate(reads, scan, aggregation));
+  }
+
+  /** As above, and then corrects the counts of requests in the same snapshot. */
+  public ReadOutcome aggregateEnded(
+      TenantScope scope,
+      EndedSpanScan scan,
+      SearchBudget budget,
+      Aggregation<SpanRows, ?> aggregation,
+      SplitRequests corrections) {
+    return read(
+        scope,
+        scan.ends(),
+        budget,
+        reads -> {
+          var _ = EndedSpanScanner.aggregate(reads, scan, aggregation);
+          reads.run(() -> corrections.run(reads, serviceRollups.view(scope.tenant()).hashes()));
+          return reads.outcome();
+        });
   }
 
   /**

@@ -143,7 +143,10 @@ final class ThresholdCounter implements EventQueries.Counter {
   /** The bucket's stored spans in each step. Thinning keeps no fair sample, so it leaves none. */
   static List<Events> stored(
       SloSources sources, EventQueries queries, ThresholdBucket bucket, CountedSteps steps) {
-    List<ThresholdScan.Result> shards = ThresholdScan.run(sources.shards(), bucket, steps);
+    // A join costs more than the scan, and span metrics show which services need one.
+    boolean isJoined =
+        queries.occursBetween(bucket.requests().hasRoles(), steps.start(), steps.end());
+    List<ThresholdScan.Result> shards = ThresholdScan.run(sources.shards(), bucket, steps, isJoined);
     for (ThresholdScan.Result shard : shards) {
       if (shard.outcome().truncation().isPresent()) {
         throw new SearchBudgetExceededException(

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.slo;
 
+import io.heliograph.tracestore.join.SplitRequests;
 import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 import static io.heliograph.metricstore.span.SpanSteps.STEP_NANOS;
 
@@ -43,6 +44,7 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
 
   /**
    * @param kinds OTLP's numbers; empty for the service's requests
+   * @param isJoined whether to look for the parents of spans in other pages
    */
   record Request(
       String service,
@@ -52,7 +54,8 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
       long thresholdNanos,
       long startUnixNanos,
       long stepNanos,
-      int steps) {}
+      int steps,
+      boolean isJoined) {}
 
   /** The weighted counts of each step. */
   @SuppressWarnings("ArrayRecordComponent")
@@ -77,7 +80,7 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
   }
 
   /** The result of each shard. */
-  static List<Result> run(Shards shards, ThresholdBucket bucket, CountedSteps steps) {
+  static List<Result> run(Shards shards, ThresholdBucket bucket, CountedSteps steps, boolean isJoined) {
     RequestSelection requests = bucket.requests();
     Request request =
         new Request(
@@ -88,7 +91,7 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
             bucket.threshold().nanos(),
             steps.start() * NANOS_PER_MILLI,
             steps.step() * NANOS_PER_MILLI,
-            steps.count());
+            steps.count(), isJoined);
     return shards.all(steps.call(), SCAN, request).values();
   }
 
@@ -108,9 +111,23 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
         new EndedSpanScan(ends, EndedSpanScan.Late.NONE, filter, SpanScan.Extent.SPANS);
     Aggregation<SpanRows, ThresholdScan> counts =
         new Aggregation<>(() -> new ThresholdScan(request));
+    ThresholdScan corrections = new ThresholdScan(request);
+    SplitRequests split =
+        new SplitRequests(
+            new TimeRange(ends.startUnixNanos() - corrections.upperNanos, ends.endUnixNanos()),
+            filter,
+            (key, span) -> {
+              if (key.isVisibleIn(call.scope().services())
+                  && corrections.selection(List.of(key)).test(key)) {
+                corrections.count(span, span.nanos());
+              }
+            });
     ReadOutcome outcome =
-        shard.traces().aggregateEnded(call.scope(), scan, call.budget(), counts).read();
+        request.isJoined
+            ? shard.traces().aggregateEnded(call.scope(), scan, call.budget(), counts, split)
+            : shard.traces().aggregateEnded(call.scope(), scan, call.budget(), counts).read();
     ThresholdScan merged = counts.merged();
+    merged.merge(corrections);
     return new Result(merged.good, merged.bad, outcome);
   }
 
@@ -125,15 +142,21 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
     KeyedRows<RedKey.Spans> operations = new PageSums(page).operations(RowSet.all(page.rowCount()));
     for (List<PageCall> spans : operations.byKey(selection(operations.keys())).values()) {
       for (PageCall span : spans) {
-        if (span.nanos() > lowerNanos
-            && span.nanos() <= upperNanos
-            && rows.inRange().contains(span.row())) {
-          long point =
-              stepStart(span.startUnixNanos() + Math.max(0, durations.at(span.row()))) + STEP_NANOS;
-          int step = (int) Math.ceilDiv(point - request.startUnixNanos, request.stepNanos) - 1;
-          (span.nanos() > request.thresholdNanos ? bad : good)[step] += span.weight();
+        if (rows.inRange().contains(span.row())) {
+          count(span, Math.max(0, durations.at(span.row())));
         }
       }
+    }
+  }
+
+  /**
+   * @param durationNanos that of the whole span, also if it is a batch of messages
+   */
+  private void count(PageCall span, long durationNanos) {
+    long point = stepStart(span.startUnixNanos() + durationNanos) + STEP_NANOS;
+    long step = Math.ceilDiv(point - request.startUnixNanos, request.stepNanos) - 1;
+    if (span.nanos() > lowerNanos && span.nanos() <= upperNanos && step >= 0 && step < request.steps) {
+      (span.nanos() > request.thresholdNanos ? bad : good)[(int) step] += span.weight();
     }
   }
 

@@ -245,6 +245,20 @@ class SloRecorderTest {
   }
 
   @Test
+  void requestBehindAProxy_countsOnce_ifItsSpansAreInDifferentPages() {
+    Span.Builder outer = request(301).setTraceState("ot=th:8");
+    send(0, "shop", request(290).setTraceId(outer.getTraceId()).setParentSpanId(outer.getSpanId()));
+    shards.replica(0, 0).checkpoint();
+    send(0, "shop", outer, request(280));
+    pass(Duration.ofMinutes(6));
+    assertCounts(shards.front(), SLO, 2, 3);
+
+    save("slo", "fast", SLO);
+    assertThat(record()).isPositive();
+    assertCounts(expired, SLO, 2, 3);
+  }
+
+  @Test
   void intervals_outlastTheirSpans_andLateSpansCorrectThem() {
     String slo =
         """

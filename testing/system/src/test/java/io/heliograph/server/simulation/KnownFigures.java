@@ -85,10 +85,6 @@ record KnownFigures(Client client, KnownTraffic truth, SoftAssertions softly) {
   private void checkSlos() {
     checkSlo("the availability SLO", slo("availability"), Requests::failsInLedger);
     checkSlo("the latency SLO", slo("latency"), one -> one.millis() > SAVED_MILLIS);
-    if (truth.hazards.contains(Hazard.PROXIED)) {
-      // A preview reads stored spans page by page, so an inner server span can affect its share.
-      return;
-    }
     checkSlo(
         "the preview of a latency SLO",
         call(

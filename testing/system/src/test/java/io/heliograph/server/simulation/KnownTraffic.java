@@ -80,7 +80,7 @@ final class KnownTraffic {
 
   final Instant start;
   final Instant outage;
-  final Set<Hazard> hazards;
+  private final Set<Hazard> hazards;
   private final SplittableRandom random;
   private final List<Requests> requests = new ArrayList<>();
   private final List<Emitted> emitted = new ArrayList<>();

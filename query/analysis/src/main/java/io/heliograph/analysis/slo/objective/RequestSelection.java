@@ -88,6 +88,11 @@ public record RequestSelection(
         : Optional.empty();
   }
 
+  /** Has a result if the kind of some spans does not show whether they are requests. */
+  public Indicator.Count hasRoles() {
+    return Probe.hasSamples(selector(CALLS, List.of(), "," + SpanEntry.ROLE_LABEL + "!=\"\""));
+  }
+
   public RequestSelection withInternalRequests(List<String> operations) {
     return new RequestSelection(service, operation, kinds, environment, threshold, operations);
   }
