@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A source of alerts (a rule or an anomaly detection incident) in its latest state on this server.
  * Immutable.
  *
+ * @param isRule whether it is a rule, which its receipts then name
  * @param key identifies the source within the tenant; the same on all servers
  * @param groupKey the group key of messages about this source alone
  * @param name the alert name
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param incident set if the source is an incident that this server knows
  */
 record AlertSource(
+    boolean isRule,
     String key,
     String groupKey,
     String name,
@@ -44,10 +46,9 @@ record AlertSource(
     Map<String, ObservedAlert> alerts,
     Set<String> pending,
     @Nullable IncidentAlert incident) {
-  private static final String LIMITED_RULES = "limited rules";
-  private static final String FAILING_RECEIVERS = "failing receivers";
 
   AlertSource(
+      boolean isRule,
       String key,
       String groupKey,
       String name,
@@ -55,7 +56,7 @@ record AlertSource(
       Duration interval,
       Map<String, ObservedAlert> alerts,
       Set<String> pending) {
-    this(key, groupKey, name, unixMillis, interval, alerts, pending, null);
+    this(isRule, key, groupKey, name, unixMillis, interval, alerts, pending, null);
   }
 
   /**
@@ -147,6 +148,7 @@ record AlertSource(
               .causedBy(() -> cause.apply(alert)));
     }
     return new AlertSource(
+        true,
         key(alerts.group(), alerts.rule()),
         NotificationMessage.groupKey(alerts),
         alerts.rule().name(),
@@ -159,6 +161,7 @@ record AlertSource(
   /** Creates the source for an incident. It stays the same alert when its severity changes. */
   static AlertSource of(IncidentAlert incident, long unixMillis) {
     return new AlertSource(
+        false,
         incidentKey(incident.id()),
         NotificationMessage.groupKey(IncidentNotice.ALERT_NAME, incident.id()),
         IncidentNotice.ALERT_NAME,
@@ -177,6 +180,7 @@ record AlertSource(
   static AlertSource of(ErrorNotice error, UiLinks pages, long unixMillis) {
     String id = error.groupId() + "-" + error.startsAt();
     return new AlertSource(
+        false,
         "error " + id,
         NotificationMessage.groupKey(error.alertName(), id),
         error.alertName(),
@@ -190,6 +194,7 @@ record AlertSource(
   static AlertSource of(OutageNotice outage, UiLinks pages, long unixMillis) {
     NotifiedAlert alert = outage.notified(pages);
     return new AlertSource(
+        false,
         "outage " + outage.kind() + " " + outage.subject(),
         NotificationMessage.groupKey(outage.kind().alertName, outage.subject()),
         outage.kind().alertName,
@@ -201,18 +206,19 @@ record AlertSource(
 
   /** Creates the source for the rules that cannot be evaluated. They share one notification. */
   static AlertSource ofLimitedRules(List<NotifiedAlert> alerts, long unixMillis) {
-    return ofBuiltIn(LIMITED_RULES, LimitNotices.ALERT_NAME, "rules", alerts, unixMillis);
+    return ofBuiltIn("limited rules", LimitNotices.ALERT_NAME, "rules", alerts, unixMillis);
   }
 
   /** Creates the source for the receivers that fail. They share one notification. */
   static AlertSource ofFailingReceivers(List<NotifiedAlert> alerts, long unixMillis) {
     return ofBuiltIn(
-        FAILING_RECEIVERS, ReceiverFailure.ALERT_NAME, "receivers", alerts, unixMillis);
+        "failing receivers", ReceiverFailure.ALERT_NAME, "receivers", alerts, unixMillis);
   }
 
   private static AlertSource ofBuiltIn(
       String key, String name, String id, List<NotifiedAlert> alerts, long unixMillis) {
     return new AlertSource(
+        false,
         key,
         NotificationMessage.groupKey(name, id),
         name,
@@ -241,21 +247,16 @@ record AlertSource(
   }
 
   AlertSource with(Map<String, ObservedAlert> others) {
-    return new AlertSource(key, groupKey, name, unixMillis, interval, others, pending, incident);
+    return new AlertSource(isRule, key, groupKey, name, unixMillis, interval, others, pending, incident);
   }
 
   /** The source without alerts, which resolves those in its receipts at the given time. */
   AlertSource endedAt(long time) {
-    return new AlertSource(key, groupKey, name, time, interval, Map.of(), Set.of());
+    return new AlertSource(isRule, key, groupKey, name, time, interval, Map.of(), Set.of());
   }
 
   boolean isIncident() {
     return interval.isZero();
-  }
-
-  /** Only valid for a source with receipts, which an outage does not have. */
-  boolean isRule() {
-    return !isIncident() && !key.equals(LIMITED_RULES) && !key.equals(FAILING_RECEIVERS);
   }
 
   /** The label sets of its firing alerts. */

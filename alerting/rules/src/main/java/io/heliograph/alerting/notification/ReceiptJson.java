@@ -103,8 +103,8 @@ final class ReceiptJson {
    *
    * @throws NumberFormatException if the fields are invalid
    */
-  static AlertSource source(Map<String, String> fields, long unixMillis) {
-    return new AlertSource(
+  static AlertSource source(boolean isRule, Map<String, String> fields, long unixMillis) {
+    return new AlertSource(isRule,
         fields.getOrDefault("key", ""),
         fields.getOrDefault("groupKey", ""),
         fields.getOrDefault("name", ""),
@@ -120,7 +120,7 @@ final class ReceiptJson {
     Receipt receipt = read(json, rule);
     try {
       return receipt.hasFiring() && !rule.isEmpty()
-          ? Optional.of(source(rule, receipt.unixMillis()))
+          ? Optional.of(source(true, rule, receipt.unixMillis()))
           : Optional.empty();
     } catch (NumberFormatException e) {
       return Optional.empty();

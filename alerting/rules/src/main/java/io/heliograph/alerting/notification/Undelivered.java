@@ -73,6 +73,7 @@ record Undelivered(List<ReceiverFailure> failures, List<Ended> ended) {
     out.writeStartObject();
     out.writeStringProperty("team", one.team);
     ReceiptJson.writeFields(one.source, out);
+    out.writeBooleanProperty("isRule", one.source.isRule());
     out.writeNumberProperty("resolvedAt", one.source.unixMillis());
     out.writeEndObject();
   }
@@ -108,6 +109,6 @@ record Undelivered(List<ReceiverFailure> failures, List<Ended> ended) {
   private static Ended ended(Map<String, String> fields) {
     return new Ended(
         fields.getOrDefault("team", ""),
-        ReceiptJson.source(fields, Long.parseLong(fields.getOrDefault("resolvedAt", ""))));
+        ReceiptJson.source(Boolean.parseBoolean(fields.get("isRule")), fields, Long.parseLong(fields.getOrDefault("resolvedAt", ""))));
   }
 }
