@@ -1,6 +1,5 @@
 package io.heliograph.tracestore;
 
-import io.heliograph.tracestore.join.SplitRequests;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceId;
@@ -56,6 +55,7 @@ import io.heliograph.tracestore.extract.JoinedSpans;
 import io.heliograph.tracestore.extract.NeededSpans;
 import io.heliograph.tracestore.extract.Projection;
 import io.heliograph.tracestore.join.CrossingTraces;
+import io.heliograph.tracestore.join.SplitRequests;
 import io.heliograph.tracestore.live.LiveSpans;
 import io.heliograph.tracestore.outline.ExtentCopier;
 import io.heliograph.tracestore.outline.OutlineCache;

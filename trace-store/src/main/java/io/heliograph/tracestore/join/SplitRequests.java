@@ -1,9 +1,9 @@
 package io.heliograph.tracestore.join;
 
-import io.heliograph.storage.search.ScanOrder;
-import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.PageCall;
@@ -36,7 +36,8 @@ public record SplitRequests(
     // The scan has applied the weights of roots, so the join must start from the same weights.
     PageSource source =
         PageSource.of(reads, starts, page -> new PageSums(reads.roots().open(page)));
-    Candidates candidates = CandidateDerivation.derive(SpanFilter.bind(filter), SpanFields.INSTANCE);
+    Candidates candidates =
+        CandidateDerivation.derive(SpanFilter.bind(filter), SpanFields.INSTANCE);
     List<ScannedPage> pages = reads.scan(candidates, starts, ScanOrder.OLDEST_FIRST).rest();
     new CallJoin(source, hashes, reads.budget(), this, new CallJoin.Offsets(0, Long.MAX_VALUE))
         .run(new LinkedHashSet<>(pages), List.of());

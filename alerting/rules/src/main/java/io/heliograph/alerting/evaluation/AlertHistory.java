@@ -9,10 +9,8 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongBinaryOperator;
 
 /**
@@ -76,17 +74,31 @@ final class AlertHistory {
     return firing(rule, series, now - interval.plus(TAKEOVER).toMillis(), now);
   }
 
-  /** The labels of the alerts that have fired at any time in a range. */
-  Set<Labels> fired(Rule.Alerting rule, long from, long to) {
+  /**
+   * The alerts that have fired in a range, each with the time at which it last did or resolved.
+   *
+   * @throws RuntimeException if some may be missing
+   */
+  Map<Labels, Long> lastFired(Rule.Alerting rule, long from, long to) {
     List<LabelMatcher> matchers = matchers(rule, ActiveAlerts.STATE_METRIC);
     matchers.add(equal(ActiveAlerts.STATE_LABEL, "firing"));
     List<String> added = List.of(Labels.METRIC_NAME, ActiveAlerts.STATE_LABEL);
 
-    Set<Labels> fired = new HashSet<>();
+    Map<Labels, Long> fired = new HashMap<>();
     try (SeriesAccess.Reading reading = access.begin()) {
-      reading.series().select(matchers, from, to, one -> fired.add(one.labels().without(added)));
-      // A truncated result fails here.
-      var _ = reading.warnings();
+      reading
+          .series()
+          .select(
+              matchers,
+              from,
+              to,
+              one -> {
+                int last = one.floats().size() - 1;
+                if (last >= 0) {
+                  fired.merge(one.labels().without(added), one.floats().time(last), Math::max);
+                }
+              });
+      LateData.requireComplete(reading.warnings());
     }
     return fired;
   }

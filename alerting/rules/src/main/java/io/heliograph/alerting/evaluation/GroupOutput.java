@@ -164,16 +164,21 @@ final class GroupOutput implements SeriesAccess {
       return;
     }
     flush();
+    awaitResults(ports, TIMEOUT);
+    unseen.clear();
+  }
+
+  /** Waits until queries see all results of rules that were written so far. */
+  static void awaitResults(RulePorts ports, Duration timeout) {
     try {
-      if (!ports.watermark().mark().awaitApplied(TIMEOUT)) {
+      if (!ports.watermark().mark().awaitApplied(timeout)) {
         throw new UnusableResultException(
-            "results of earlier rules in the group were not queryable within "
-                + Durations.text(TIMEOUT.toMillis()));
+            "earlier results of rules were not queryable within "
+                + Durations.text(timeout.toMillis()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CancellationException("the server is stopping");
     }
-    unseen.clear();
   }
 }

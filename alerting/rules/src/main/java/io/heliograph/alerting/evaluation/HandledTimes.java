@@ -3,13 +3,12 @@ package io.heliograph.alerting.evaluation;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
-import io.heliograph.alerting.query.PastQuery;
 import io.heliograph.promql.series.Labels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The past evaluation times for which an alert must not fire, because it has fired for them, or
@@ -51,12 +50,12 @@ final class HandledTimes {
    * @param hasReplicaLabels whether a query over a longer time can add labels to the same series;
    *     see {@link ReplicaLabels}
    */
-  BiPredicate<Labels, PastQuery.Episode> overlap(boolean hasReplicaLabels) {
+  Predicate<LateAlerts.Episode> overlap(boolean hasReplicaLabels) {
     Function<Labels, List<Labels>> views =
         hasReplicaLabels ? new NameSets(byAlert.keySet().stream())::views : List::of;
-    return (alert, episode) ->
+    return episode ->
         episode.first() <= allUntil
-            || views.apply(alert).stream()
+            || views.apply(episode.alert()).stream()
                 .map(byAlert::get)
                 .anyMatch(times ->
                     times != null

@@ -2,10 +2,12 @@ package io.heliograph.alerting.evaluation;
 
 import io.heliograph.alerting.query.InstantQueries;
 import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.PastQuery;
 import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.QueryResult;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.RuleMemory;
+import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.query.VectorSample;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,14 +96,27 @@ final class RuleInput {
   private QueryResult run(InstantQueries queries, long unixMillis, List<Alert> alerts) {
     return switch (rule.expression()) {
       case PromqlExpression promql -> queries.query(promql, unixMillis, Set.of());
-      case StoreExpression other -> {
-        if (storeQuery == null) {
-          storeQuery = queries.open(other, interval, memory);
-          storeQuery.resume(seriesOf(active(alerts)));
-        }
-        yield storeQuery.evaluate(unixMillis);
-      }
+      case StoreExpression other ->
+          open(() -> queries.open(other, interval, memory), alerts).evaluate(unixMillis);
     };
+  }
+
+  /** As {@link SeriesAccess#openPast}. */
+  Optional<PastQuery> openPast(SeriesAccess series, List<Alert> alerts) {
+    return series
+        .openPast(rule.expression(), interval)
+        .or(() ->
+            rule.expression() instanceof StoreExpression other
+                ? open(() -> series.open(other, interval, memory), alerts).past()
+                : Optional.empty());
+  }
+
+  private StoreQuery open(Supplier<StoreQuery> opener, List<Alert> alerts) {
+    if (storeQuery == null) {
+      storeQuery = opener.get();
+      storeQuery.resume(seriesOf(active(alerts)));
+    }
+    return storeQuery;
   }
 
   /** The series of alerts, with their activation times. A label of the rule may hide a series'. */

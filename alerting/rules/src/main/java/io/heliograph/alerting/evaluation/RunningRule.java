@@ -2,7 +2,9 @@ package io.heliograph.alerting.evaluation;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
 import io.heliograph.alerting.query.InstantQueries;
+import io.heliograph.alerting.query.PastQuery;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.RuleGroup;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,9 @@ final class RunningRule {
 
   /** Null for a recording rule. */
   private @Nullable LateAlerts late;
+
+  /** Null for an alerting rule. */
+  private @Nullable LateRecords lateRecords;
 
   /**
    * Whether the alert state from before a restart has been restored. The series of pending alerts
@@ -77,7 +83,9 @@ final class RunningRule {
     if (rule instanceof Rule.Alerting alerting) {
       Optional<AlertHistory> history =
           isRestored ? Optional.empty() : Optional.of(new AlertHistory(ports.series(), settings));
-      this.late = new LateAlerts(alerting, group.interval(), ports.series(), history);
+      this.late = new LateAlerts(alerting, group.interval(), ports, history);
+    } else {
+      this.lateRecords = new LateRecords(rule.name(), group.interval(), group.limit(), ports);
     }
   }
 
@@ -106,6 +114,11 @@ final class RunningRule {
     if (late != null && earlier.late != null && late.canContinue(earlier.late)) {
       late = earlier.late;
     }
+    if (rule.equals(earlier.rule)
+        && group.interval().equals(earlier.group.interval())
+        && group.limit() == earlier.group.limit()) {
+      lateRecords = earlier.lateRecords;
+    }
     succeededAt = earlier.succeededAt;
     repeatedAt = earlier.repeatedAt;
     limited = earlier.limited;
@@ -119,6 +132,9 @@ final class RunningRule {
     input.release();
     if (late != null) {
       late.release();
+    }
+    if (lateRecords != null) {
+      lateRecords.release();
     }
   }
 
@@ -135,8 +151,9 @@ final class RunningRule {
       if (settings.isShared() && succeededAt == 0 && rule instanceof Rule.Alerting alerting) {
         join(alerting, time, ports);
       }
-      output.add(
-          this, results(time, new InstantQueries(output, settings.queries()), limitedSince), time);
+      InstantQueries queries = new InstantQueries(output, settings.queries());
+      Supplier<Optional<PastQuery>> past = () -> input.openPast(ports.series(), alerts.all());
+      output.add(this, results(time, queries, past, limitedSince), time);
       if (rule instanceof Rule.Alerting alerting) {
         notifyListener(alerting, time, ports.alerts());
       }
@@ -258,18 +275,32 @@ final class RunningRule {
 
   /** Records that the results of the last evaluation were written. */
   void confirm(Set<Labels> written) {
+    if (lateRecords != null) {
+      lateRecords.ended(Sets.difference(series, written));
+    }
     series = written;
   }
 
-  private List<RuleSample> results(EvaluationTime time, InstantQueries queries, long limitedSince) {
+  private List<RuleSample> results(
+      EvaluationTime time,
+      InstantQueries queries,
+      Supplier<Optional<PastQuery>> past,
+      long limitedSince) {
     return switch (rule) {
       case Rule.Recording recording -> {
+        requireNonNull(lateRecords).begin(time, past);
         List<VectorSample> vector = query(time, queries);
         room.reserve(vector);
-        yield recorded(recording, vector, time, teams(queries, time));
+        Function<VectorSample, String> teams = teams(queries, time);
+        Function<VectorSample, Labels> labels =
+            sample -> labelled(recording, sample.labels(), teams.apply(sample));
+        List<RuleSample> samples = recorded(vector, time, labels);
+        lateRecords.correct(series, labels).ifPresent(this::fail);
+        yield samples;
       }
       case Rule.Alerting alerting -> {
-        updateAlerts(alerting, requireNonNull(late), time, queries, limitedSince);
+        requireNonNull(late).begin(time, past);
+        updateAlerts(alerting, late, time, queries, limitedSince);
         yield alertSamples(time);
       }
     };
@@ -288,7 +319,6 @@ final class RunningRule {
       InstantQueries queries,
       long limitedSince) {
     AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
-    missed.begin(time);
     List<VectorSample> current = query(time, queries);
     missed.evaluate(alerts.all(), results::labels).ifPresent(this::fail);
     List<VectorSample> vector = missed.addTo(current, results::labels);
@@ -323,17 +353,10 @@ final class RunningRule {
   }
 
   private List<RuleSample> recorded(
-      Rule.Recording recording,
-      List<VectorSample> vector,
-      EvaluationTime time,
-      Function<VectorSample, String> teams) {
+      List<VectorSample> vector, EvaluationTime time, Function<VectorSample, Labels> labels) {
     List<RuleSample> samples =
         vector.stream()
-            .map(sample ->
-                new RuleSample(
-                    labelled(recording, sample.labels(), teams.apply(sample)),
-                    time.queryMillis(),
-                    sample.value()))
+            .map(sample -> new RuleSample(labels.apply(sample), time.queryMillis(), sample.value()))
             .toList();
     Set<Labels> distinct = new HashSet<>();
     samples.forEach(sample -> distinct.add(sample.labels()));

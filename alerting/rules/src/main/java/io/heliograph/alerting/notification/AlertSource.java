@@ -247,7 +247,8 @@ record AlertSource(
   }
 
   AlertSource with(Map<String, ObservedAlert> others) {
-    return new AlertSource(isRule, key, groupKey, name, unixMillis, interval, others, pending, incident);
+    return new AlertSource(
+        isRule, key, groupKey, name, unixMillis, interval, others, pending, incident);
   }
 
   /** The source without alerts, which resolves those in its receipts at the given time. */

@@ -104,7 +104,8 @@ final class ReceiptJson {
    * @throws NumberFormatException if the fields are invalid
    */
   static AlertSource source(boolean isRule, Map<String, String> fields, long unixMillis) {
-    return new AlertSource(isRule,
+    return new AlertSource(
+        isRule,
         fields.getOrDefault("key", ""),
         fields.getOrDefault("groupKey", ""),
         fields.getOrDefault("name", ""),

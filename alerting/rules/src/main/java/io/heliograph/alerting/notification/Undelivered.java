@@ -109,6 +109,9 @@ record Undelivered(List<ReceiverFailure> failures, List<Ended> ended) {
   private static Ended ended(Map<String, String> fields) {
     return new Ended(
         fields.getOrDefault("team", ""),
-        ReceiptJson.source(Boolean.parseBoolean(fields.get("isRule")), fields, Long.parseLong(fields.getOrDefault("resolvedAt", ""))));
+        ReceiptJson.source(
+            Boolean.parseBoolean(fields.get("isRule")),
+            fields,
+            Long.parseLong(fields.getOrDefault("resolvedAt", ""))));
   }
 }

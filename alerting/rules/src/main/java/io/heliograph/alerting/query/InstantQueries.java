@@ -71,8 +71,8 @@ public final class InstantQueries {
   public static List<VectorSample> samples(PromqlResult.Value value) {
     return switch (value) {
       case PromqlResult.Value.Vector(List<SeriesValues> series) ->
-          series.stream().map(one -> sample(one.labels(), one.values())).toList();
-      case PromqlResult.Value.Scalar(StepValues number) -> List.of(sample(Labels.EMPTY, number));
+          series.stream().map(one -> sample(one.labels(), one.values(), 0)).toList();
+      case PromqlResult.Value.Scalar(StepValues number) -> List.of(sample(Labels.EMPTY, number, 0));
       case PromqlResult.Value.Text ignored -> throw noVector("a string");
       case PromqlResult.Value.Matrix ignored -> throw noVector("a range vector");
     };
@@ -83,9 +83,10 @@ public final class InstantQueries {
         "rule result is not a vector or scalar: " + type + " (expected: one value per series)");
   }
 
-  private static VectorSample sample(Labels labels, StepValues values) {
-    return values.isHistogram(0)
-        ? new VectorSample(labels, new VectorSample.Value.HistogramValue(values.histogramAt(0)))
-        : VectorSample.of(labels, values.floatAt(0));
+  /** The value at a step; a staleness marker if there is none. */
+  public static VectorSample sample(Labels labels, StepValues values, int step) {
+    return values.isHistogram(step)
+        ? new VectorSample(labels, new VectorSample.Value.HistogramValue(values.histogramAt(step)))
+        : VectorSample.of(labels, values.floatAt(step));
   }
 }

@@ -36,8 +36,8 @@ public interface SeriesAccess {
   }
 
   /**
-   * Prepares the repetition of an alerting rule's past evaluations; empty if late data cannot give
-   * it an alert.
+   * Prepares the repetition of a rule's past evaluations; empty if late data cannot change their
+   * results, or if they are those of {@link StoreQuery#past}.
    *
    * @throws RuntimeException if the expression is invalid
    */

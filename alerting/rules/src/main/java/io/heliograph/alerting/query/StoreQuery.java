@@ -2,6 +2,7 @@ package io.heliograph.alerting.query;
 
 import io.heliograph.promql.series.Labels;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A {@link StoreExpression} as one rule evaluates it. It keeps state between evaluations, such as
@@ -23,4 +24,9 @@ public interface StoreQuery {
    * @param activeAt when the alert of each series became active
    */
   default void resume(Map<Labels, Long> activeAt) {}
+
+  /** The past evaluations, if they need this query's state, such as its baselines. */
+  default Optional<PastQuery> past() {
+    return Optional.empty();
+  }
 }

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.alerting.query.PastQuery;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.SeriesAccess;
-import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.promql.evaluation.EvaluationSteps;
+import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -175,6 +178,9 @@ class AlertRestorationTest {
     assertThat(alerts(replica, 0)).hasSize(1).isEqualTo(alerts(holder, 0));
   }
 
+  private int lateStepsMax = Integer.MAX_VALUE;
+  private boolean isReplaying;
+
   /** The rule's past has a result in the minutes 2 and 3, although its own queries had none. */
   private GroupEvaluation withLateData(boolean isRestored) {
     SeriesAccess series =
@@ -188,30 +194,78 @@ class AlertRestorationTest {
           public Optional<PastQuery> openPast(RuleExpression expression, Duration interval) {
             return Optional.of(new LatePast());
           }
+
+          @Override
+          public boolean isLimit(RuntimeException failure) {
+            return failure instanceof IllegalStateException;
+          }
         };
     RulePorts ports = memory.ports();
     return new GroupEvaluation(
         MemoryPorts.groups("groups: [{name: g, rules: [{alert: Late, expr: x > 0}]}]").getFirst(),
-        new RulePorts(series, memory, ports.watermark(), ports.alerts(), ports.clock()),
+        new RulePorts(series, memory, () -> _ -> !isReplaying, ports.alerts(), ports.clock()),
         MemoryPorts.SETTINGS,
         isRestored);
   }
 
-  private record LatePast() implements PastQuery {
+  private final class LatePast implements PastQuery {
+    private boolean hasChanged = true;
+
     @Override
     public long delayMillis() {
       return 0;
     }
 
     @Override
-    public OptionalLong firstChange(long from, long to) {
-      return OptionalLong.of(from);
+    public boolean needsAllData() {
+      return false;
     }
 
     @Override
-    public List<Episode> episodes(EvaluationSteps steps) {
-      return List.of(new Episode(VectorSample.of(Labels.EMPTY, 1), 120_000, 180_000));
+    public Optional<Change> change(long from, long to) {
+      Optional<Change> change = Optional.of(new Change(from, to, true)).filter(_ -> hasChanged);
+      hasChanged = false;
+      return change;
     }
+
+    @Override
+    public Result evaluate(EvaluationSteps steps) {
+      if (steps.count() > lateStepsMax) {
+        throw new IllegalStateException("too many rows");
+      }
+      double[] values = steps.seconds();
+      Arrays.setAll(values, i -> values[i] == 120 || values[i] == 180 ? 1 : StepValues.NOTHING);
+      return new Result(
+          List.of(new SeriesValues(Labels.EMPTY, false, StepValues.of(values))), Set.of());
+    }
+  }
+
+  @Test
+  void lookBackAtALimit_isTheRulesError_andIsRepeatedInParts() {
+    lateStepsMax = 8;
+    GroupEvaluation restarted = withLateData(false);
+
+    restarted.evaluate(10 * 60_000);
+    assertThat(restarted.status().rules().getFirst().error()).contains("late: too many rows");
+    assertThat(state(restarted)).isEqualTo("inactive");
+
+    restarted.evaluate(11 * 60_000);
+    assertThat(restarted.status().rules().getFirst().error()).isEmpty();
+    assertThat(state(restarted)).isEqualTo("firing");
+  }
+
+  @Test
+  void restartedRule_waitsForItsEarlierAlerts_beforeItFiresForThePast() {
+    isReplaying = true;
+    GroupEvaluation restarted = withLateData(false);
+
+    restarted.evaluate(6 * 60_000);
+    assertThat(restarted.status().rules().getFirst().error()).contains("not queryable");
+    assertThat(state(restarted)).isEqualTo("inactive");
+
+    isReplaying = false;
+    restarted.evaluate(7 * 60_000);
+    assertThat(state(restarted)).isEqualTo("firing");
   }
 
   @Test

@@ -31,7 +31,10 @@ class ReceiptJsonRandomizedTest {
   private static final Undelivered UNDELIVERED =
       new Undelivered(
           List.of(new ReceiverFailure("chat", "shop", 5, "status 403")),
-          List.of(new Undelivered.Ended("shop", AlertSource.ofLimitedRules(List.of(), 9)), new Undelivered.Ended("", ReceiptJson.source(true, Map.of("intervalMillis", "5"), 9))));
+          List.of(
+              new Undelivered.Ended("shop", AlertSource.ofLimitedRules(List.of(), 9)),
+              new Undelivered.Ended(
+                  "", ReceiptJson.source(true, Map.of("intervalMillis", "5"), 9))));
 
   @Test
   void documents_areReadAsWritten_andInUseUnlessEmpty() {

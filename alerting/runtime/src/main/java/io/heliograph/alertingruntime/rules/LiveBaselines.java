@@ -6,7 +6,10 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.syntax.Expr;
+import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.alert.AlertQueries;
+import io.heliograph.query.alert.Shortage;
 import io.heliograph.query.alert.ValueSeries;
 import io.heliograph.query.baseline.BaselineRange;
 import io.heliograph.query.baseline.BaselineTraining;
@@ -97,6 +100,24 @@ final class LiveBaselines implements RuleSeries.AlertSearch {
         .filter(one ->
             AnomalousValues.isAlert(condition, baseline(one.labels(), unixMillis), one.values()[0]))
         .toList();
+  }
+
+  /** The anomalous values at recent steps. It trains nothing, so each value is learned once. */
+  List<ValueSeries> pastAlerts(Call call, EvaluationSteps steps, Collection<Warning> warnings) {
+    return queries.promql(call, text, steps, warnings).stream()
+        .map(one ->
+            one.where(i ->
+                AnomalousValues.isAlert(
+                    condition, baseline(one.labels(), one.unixMillis()[i]), one.values()[i])))
+        .filter(one -> one.values().length > 0)
+        .toList();
+  }
+
+  /** Whether missing data can look like an anomaly. */
+  boolean needsAllData() {
+    Expr tree = Parser.parse(text);
+    return Shortage.inPromql(tree)
+        || (condition.side() != AnomalyCondition.Side.ABOVE && Shortage.lowers(tree));
   }
 
   /**

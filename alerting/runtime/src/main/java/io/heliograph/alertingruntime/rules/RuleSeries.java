@@ -134,12 +134,17 @@ final class RuleSeries implements SeriesAccess {
     }
   }
 
-  List<ValueSeries> search(Signal store, EvaluationSteps steps, StoredPast.Search search) {
+  /**
+   * Runs a query, and throws if it has reached a limit.
+   *
+   * @param warnings those of the query. It also gets the warnings about shards
+   */
+  <T> T read(Signal store, Set<Warning> warnings, Function<Call, T> query) {
     try (BudgetedReading reading = read(store)) {
-      Set<Warning> warnings = new HashSet<>();
-      List<ValueSeries> alerts = search.alerts(reading.call, steps, warnings);
+      T result = query.apply(reading.call);
       QueryLimits.check(reading.call, warnings);
-      return alerts;
+      warnings.addAll(reading.call.shards().warnings());
+      return result;
     }
   }
 
@@ -203,15 +208,20 @@ final class RuleSeries implements SeriesAccess {
 
       @Override
       public QueryResult evaluate(long unixMillis) {
-        try (BudgetedReading reading = read(ServerRules.signalOf(expression.language()))) {
-          Set<Warning> warnings = new HashSet<>();
-          List<ValueSeries> alerts = search.alerts(reading.call, unixMillis, warnings);
-          QueryLimits.check(reading.call, warnings);
-          List<VectorSample> samples =
-              alerts.stream().map(one -> VectorSample.of(one.labels(), one.values()[0])).toList();
-          warnings.addAll(reading.call.shards().warnings());
-          return new QueryResult(samples, Set.copyOf(Warning.texts(warnings)), search.notices());
-        }
+        Set<Warning> warnings = new HashSet<>();
+        Signal store = ServerRules.signalOf(expression.language());
+        List<VectorSample> samples =
+            read(store, warnings, call -> search.alerts(call, unixMillis, warnings)).stream()
+                .map(one -> VectorSample.of(one.labels(), one.values()[0]))
+                .toList();
+        return new QueryResult(samples, Set.copyOf(Warning.texts(warnings)), search.notices());
+      }
+
+      @Override
+      public Optional<PastQuery> past() {
+        return search instanceof LiveBaselines anomalies
+            ? Optional.of(StoredPast.of(RuleSeries.this, anomalies))
+            : Optional.empty();
       }
     };
   }

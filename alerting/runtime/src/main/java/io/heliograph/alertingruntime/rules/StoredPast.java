@@ -5,28 +5,30 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
+import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.PastQuery;
 import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.alerting.query.SloCondition;
 import io.heliograph.alerting.query.StoreExpression;
-import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.evaluation.EvaluationSteps;
+import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.Shortage;
 import io.heliograph.query.alert.ValueSeries;
 import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Call;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Repeats a rule's evaluations against the stores. It learns of late data as the result cache does,
@@ -42,10 +44,17 @@ final class StoredPast implements PastQuery {
     List<ValueSeries> alerts(Call call, EvaluationSteps steps, Collection<Warning> warnings);
   }
 
+  /** The same with the values of histograms, which a recording rule needs. */
+  @FunctionalInterface
+  private interface Query {
+    List<SeriesValues> results(Call call, EvaluationSteps steps, Collection<Warning> warnings);
+  }
+
   private final RuleSeries series;
   private final Signal store;
   private final long delayMillis;
-  private final Search search;
+  private final boolean needsAllData;
+  private final Query query;
   private DataVersions versions = DataVersions.NONE;
 
   /** As {@link io.heliograph.alerting.query.SeriesAccess#openPast}. */
@@ -55,17 +64,22 @@ final class StoredPast implements PastQuery {
       ClockOffsets clocks,
       RuleExpression expression,
       Duration interval) {
-    if (!gainsFromLateData(expression)) {
+    String text = expression.text();
+    if (expression instanceof PromqlExpression promql) {
+      Query query = (call, steps, warnings) -> queries.promqlValues(call, text, steps, warnings);
+      boolean isShortage = Shortage.inPromql(promql.tree());
+      return Optional.of(
+          new StoredPast(series, Signal.METRICS, POINT_DELAY_MILLIS, isShortage, query));
+    }
+    // The offset of a clock is no event, and an anomaly rule needs its baselines.
+    if (expression.language() == Language.CLOCKS || expression.language() == Language.PROMQL) {
       return Optional.empty();
     }
 
-    String text = expression.text();
+    StoreExpression stored = (StoreExpression) expression;
     Search search;
     long delay = 0;
-    if (!(expression instanceof StoreExpression stored)) {
-      search = (call, steps, warnings) -> queries.promql(call, text, steps, warnings);
-      delay = POINT_DELAY_MILLIS;
-    } else if (stored.condition().orElse(null) instanceof SloCondition slo) {
+    if (stored.condition().orElse(null) instanceof SloCondition slo) {
       search = SloRules.search(queries, slo);
       delay = POINT_DELAY_MILLIS;
     } else if (stored.isInstant()) {
@@ -73,32 +87,55 @@ final class StoredPast implements PastQuery {
     } else {
       WindowedQuery query =
           new WindowedQuery(queries, clocks, stored, interval, 0, RuleMemory.UNLIMITED);
+      // Missing data has counted as zero, so late data can only raise a count that was too low.
       if (query.alertsOnAbsence()) {
         return Optional.empty();
       }
       search = query::alerts;
       delay = query.exportDelayMillis();
     }
-    return Optional.of(
-        new StoredPast(series, ServerRules.signalOf(expression.language()), delay, search));
+    boolean isShortage =
+        stored.language() == Language.LOGQL ? Shortage.inLogql(text) : Shortage.inTraceql(text);
+    Signal store = ServerRules.signalOf(stored.language());
+    return Optional.of(new StoredPast(series, store, delay, isShortage, query(search)));
   }
 
-  /** A baseline is trained on each value once, and the offset of a clock is no event. */
-  private static boolean gainsFromLateData(RuleExpression expression) {
-    return switch (expression.language()) {
-      case PROMQL ->
-          expression instanceof PromqlExpression promql && !Shortage.inPromql(promql.tree());
-      case LOGQL -> !Shortage.inLogql(expression.text());
-      case TRACEQL -> !Shortage.inTraceql(expression.text());
-      case CLOCKS -> false;
-    };
+  /** The past of an anomaly rule. */
+  static PastQuery of(RuleSeries series, LiveBaselines baselines) {
+    return new StoredPast(
+        series,
+        Signal.METRICS,
+        POINT_DELAY_MILLIS,
+        baselines.needsAllData(),
+        query(baselines::pastAlerts));
   }
 
-  private StoredPast(RuleSeries series, Signal store, long delayMillis, Search search) {
+  private static Query query(Search search) {
+    return (call, steps, warnings) ->
+        search.alerts(call, steps, warnings).stream().map(one -> values(one, steps)).toList();
+  }
+
+  private static SeriesValues values(ValueSeries series, EvaluationSteps steps) {
+    StepValues values = new StepValues(steps.count());
+    for (int i = 0; i < series.values().length; i++) {
+      long sinceStart = series.unixMillis()[i] - steps.start();
+      values.set((int) (sinceStart / steps.interval()), series.values()[i]);
+    }
+    return new SeriesValues(series.labels(), false, values);
+  }
+
+  private StoredPast(
+      RuleSeries series, Signal store, long delayMillis, boolean needsAllData, Query query) {
     this.series = series;
     this.store = store;
     this.delayMillis = delayMillis;
-    this.search = search;
+    this.needsAllData = needsAllData;
+    this.query = query;
+  }
+
+  @Override
+  public boolean needsAllData() {
+    return needsAllData;
   }
 
   @Override
@@ -107,7 +144,7 @@ final class StoredPast implements PastQuery {
   }
 
   @Override
-  public OptionalLong firstChange(long from, long to) {
+  public Optional<Change> change(long from, long to) {
     DataVersions.Update update = series.changes(versions, store);
     versions = update.versions();
 
@@ -115,25 +152,21 @@ final class StoredPast implements PastQuery {
     long first = store == Signal.TRACES ? Long.MIN_VALUE : MILLISECONDS.toNanos(from);
     RangeSet<Long> times =
         update.changes().times().subRangeSet(Range.closed(first, MILLISECONDS.toNanos(to)));
-    return times.isEmpty()
-        ? OptionalLong.empty()
-        : OptionalLong.of(Math.max(from, NANOSECONDS.toMillis(times.span().lowerEndpoint())));
+    if (times.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Change(
+            Math.max(from, NANOSECONDS.toMillis(times.span().lowerEndpoint())),
+            NANOSECONDS.toMillis(times.span().upperEndpoint()),
+            update.changes().hasRemovals()));
   }
 
   @Override
-  public List<Episode> episodes(EvaluationSteps steps) {
-    List<Episode> episodes = new ArrayList<>();
-    for (ValueSeries one : series.search(store, steps, search)) {
-      long[] times = one.unixMillis();
-      int first = 0;
-      for (int next = 1; next <= times.length; next++) {
-        if (next == times.length || times[next] - times[next - 1] > steps.interval()) {
-          VectorSample sample = VectorSample.of(one.labels(), one.values()[first]);
-          episodes.add(new Episode(sample, times[first], times[next - 1]));
-          first = next;
-        }
-      }
-    }
-    return episodes;
+  public Result evaluate(EvaluationSteps steps) {
+    Set<Warning> warnings = new HashSet<>();
+    List<SeriesValues> results =
+        series.read(store, warnings, call -> query.results(call, steps, warnings));
+    return new Result(results, Set.copyOf(Warning.texts(warnings)));
   }
 }

@@ -11,6 +11,7 @@ import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RulePorts;
 import io.heliograph.alerting.evaluation.RuleSample;
 import io.heliograph.alerting.evaluation.RuleSettings;
+import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.AlertRule;
@@ -34,6 +35,7 @@ import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.receiver.prometheus.SeriesRequest;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.search.TimeRange;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Rules over real stores and a virtual clock. Times are seconds since {@link #START}. */
@@ -191,6 +194,15 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   }
 
   Live start(RuleGroup group, AlertListener listener) {
+    return start(group, listener, true);
+  }
+
+  /** Starts a rule as a restarted server does, which reads the stored results. */
+  Live restart(RuleGroup group) {
+    return start(group, _ -> {}, false);
+  }
+
+  private Live start(RuleGroup group, AlertListener listener, boolean isRestored) {
     RuleSeries series =
         new RuleSeries(
             queries,
@@ -207,7 +219,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
             group,
             new RulePorts(series, this, DataWatermark.IMMEDIATE, listener, clock),
             RuleSettings.of(Map.of(), URI.create("http://localhost")),
-            true));
+            isRestored));
   }
 
   /** The preview from a time until now, such as {@code {a=b} 20-80}. */
@@ -349,7 +361,10 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   }
 
   private void send(Signal signal, LogConsumer store, Message request) {
-    byte[] payload = request.toByteArray();
+    send(signal, store, request.toByteArray());
+  }
+
+  private void send(Signal signal, LogConsumer store, byte[] payload) {
     store.apply(
         new IngestFrame(
             signal,
@@ -401,6 +416,18 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
     List<RuleSample> taken = List.copyOf(written);
     written.clear();
     return taken;
+  }
+
+  /** Moves those samples into the metric store, and returns them. They must be floats. */
+  List<RuleSample> storeWritten() {
+    List<RuleSample> samples = takeWritten();
+    SeriesRequest request = new SeriesRequest();
+    for (RuleSample sample : samples) {
+      double value = ((VectorSample.Value.FloatValue) sample.value()).value();
+      request.add(new TreeMap<>(sample.labels().toMap()), sample.unixMillis(), value);
+    }
+    send(Signal.METRICS, metrics.consumer(), request.build());
+    return samples;
   }
 
   @Override

@@ -146,7 +146,8 @@ final class ThresholdCounter implements EventQueries.Counter {
     // A join costs more than the scan, and span metrics show which services need one.
     boolean isJoined =
         queries.occursBetween(bucket.requests().hasRoles(), steps.start(), steps.end());
-    List<ThresholdScan.Result> shards = ThresholdScan.run(sources.shards(), bucket, steps, isJoined);
+    List<ThresholdScan.Result> shards =
+        ThresholdScan.run(sources.shards(), bucket, steps, isJoined);
     for (ThresholdScan.Result shard : shards) {
       if (shard.outcome().truncation().isPresent()) {
         throw new SearchBudgetExceededException(

@@ -1,6 +1,5 @@
 package io.heliograph.analysis.slo;
 
-import io.heliograph.tracestore.join.SplitRequests;
 import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 import static io.heliograph.metricstore.span.SpanSteps.STEP_NANOS;
 
@@ -20,6 +19,7 @@ import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.RequestRule;
+import io.heliograph.tracestore.join.SplitRequests;
 import io.heliograph.tracestore.page.KeyedRows;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageSums;
@@ -80,7 +80,8 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
   }
 
   /** The result of each shard. */
-  static List<Result> run(Shards shards, ThresholdBucket bucket, CountedSteps steps, boolean isJoined) {
+  static List<Result> run(
+      Shards shards, ThresholdBucket bucket, CountedSteps steps, boolean isJoined) {
     RequestSelection requests = bucket.requests();
     Request request =
         new Request(
@@ -91,7 +92,8 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
             bucket.threshold().nanos(),
             steps.start() * NANOS_PER_MILLI,
             steps.step() * NANOS_PER_MILLI,
-            steps.count(), isJoined);
+            steps.count(),
+            isJoined);
     return shards.all(steps.call(), SCAN, request).values();
   }
 
@@ -155,7 +157,10 @@ final class ThresholdScan implements Accumulator<SpanRows, ThresholdScan> {
   private void count(PageCall span, long durationNanos) {
     long point = stepStart(span.startUnixNanos() + durationNanos) + STEP_NANOS;
     long step = Math.ceilDiv(point - request.startUnixNanos, request.stepNanos) - 1;
-    if (span.nanos() > lowerNanos && span.nanos() <= upperNanos && step >= 0 && step < request.steps) {
+    if (span.nanos() > lowerNanos
+        && span.nanos() <= upperNanos
+        && step >= 0
+        && step < request.steps) {
       (span.nanos() > request.thresholdNanos ? bad : good)[(int) step] += span.weight();
     }
   }

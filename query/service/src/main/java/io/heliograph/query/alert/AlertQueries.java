@@ -77,6 +77,12 @@ public final class AlertQueries {
    */
   public List<ValueSeries> promql(
       Call call, String text, EvaluationSteps steps, Collection<Warning> warnings) {
+    return series(promqlValues(call, text, steps, warnings), steps);
+  }
+
+  /** As {@link #promql}, with the values of histograms. */
+  public List<SeriesValues> promqlValues(
+      Call call, String text, EvaluationSteps steps, Collection<Warning> warnings) {
     ShardedSeries source = series(call);
     PromqlResult outcome =
         QueryEvaluation.evaluate(
@@ -88,13 +94,13 @@ public final class AlertQueries {
                 PromqlQuery.Settings.DEFAULT,
                 PromqlQueries.budget(call)));
     warnings.addAll(source.warnings());
-    return series(outcome.value(), steps);
+    return vector(outcome.value());
   }
 
   /** Evaluates a LogQL metric query. */
   public List<ValueSeries> logql(
       Call call, String text, EvaluationSteps steps, Collection<Warning> warnings) {
-    return series(logs.series(call, text, steps, warnings).value(), steps);
+    return series(vector(logs.series(call, text, steps, warnings).value()), steps);
   }
 
   /**
@@ -126,15 +132,15 @@ public final class AlertQueries {
     return series;
   }
 
-  private static List<ValueSeries> series(PromqlResult.Value value, EvaluationSteps steps) {
+  private static List<ValueSeries> series(List<SeriesValues> vector, EvaluationSteps steps) {
+    return vector.stream().map(one -> series(one.labels(), one.values(), steps)).toList();
+  }
+
+  private static List<SeriesValues> vector(PromqlResult.Value value) {
     return switch (value) {
-      case PromqlResult.Value.Vector(List<SeriesValues> series) -> {
-        List<ValueSeries> all = new ArrayList<>();
-        series.forEach(one -> all.add(series(one.labels(), one.values(), steps)));
-        yield all;
-      }
+      case PromqlResult.Value.Vector(List<SeriesValues> series) -> series;
       case PromqlResult.Value.Scalar(StepValues numbers) ->
-          List.of(series(Labels.EMPTY, numbers, steps));
+          List.of(new SeriesValues(Labels.EMPTY, false, numbers));
       case PromqlResult.Value.Text _, PromqlResult.Value.Matrix _ ->
           throw ApiErrors.invalid(
               "expression", "wrong result type (expected: an instant vector or a scalar)");

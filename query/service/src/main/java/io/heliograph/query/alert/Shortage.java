@@ -25,6 +25,11 @@ public final class Shortage {
     return in(expression, false);
   }
 
+  /** Whether missing data can lower the value of a PromQL expression. */
+  public static boolean lowers(Expr expression) {
+    return isCount(expression, false);
+  }
+
   public static boolean inLogql(String text) {
     return QueryShape.ofLogql(text).kind() == QueryShape.Kind.ABSENCE
         || in(LogqlQueries.metric(text).tree(), true);
@@ -73,7 +78,8 @@ public final class Shortage {
   /** Whether the value may depend on the number of samples or series. */
   private static boolean isCount(Expr expression, boolean hasCounts) {
     return switch (expression) {
-      case Expr.VectorSelector _ -> hasCounts;
+      // Only recording rules have colons in their names, and they may record a count.
+      case Expr.VectorSelector selector -> hasCounts || selector.name().contains(":");
       case Expr.MatrixSelector _, Expr.Subquery _ -> true;
       case Expr.Aggregation all
           when all.aggregator() == Aggregator.SUM || all.aggregator() == Aggregator.COUNT ->

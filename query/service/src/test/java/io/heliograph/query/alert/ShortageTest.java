@@ -18,6 +18,7 @@ class ShortageTest {
     "rate(x[1m]) < 10, true",
     "10 > sum(rate(x[1m])) / 60, true",
     "count(up) != 3, true",
+    "job:requests:rate1m < 10, true",
     "queue > 5 or absent(queue), true",
     "time() - last_success > 3600, true",
     "expected unless reported, true"
