@@ -11,7 +11,7 @@ program_of() {
     repair) program=server:io.heliograph.server.Repair ;;
     restore) program=server:io.heliograph.server.Restore ;;
     load) program=demo:io.heliograph.demo.Demo ;;
-    alerts | analyze | apply | backtest | calendar | changes | clocks | compare | complete | completion | correlate | delete | dependencies | \
+    alerts | analyze | apply | attributes | backtest | calendar | changes | clocks | compare | complete | completion | correlate | delete | dependencies | \
       detection | documents | errors | explain | export | hosts | import | incident | incidents | latency | limits | logs | mcp | metrics | patterns | pods | plan | profile | retention | \
       rules | secrets | servers | services | shards | silence | slos | slow-queries | teams | tokens | trace | traces | usage | whoami)
       program=cli:io.heliograph.cli.HeliographCli

@@ -45,6 +45,12 @@ final class AnalyzeCommand extends ServerCommand {
       description = "estimate from a sample, unless the exact result is quick")
   private boolean allowsEstimate;
 
+  @Option(
+      names = "--refine",
+      hidden = true,
+      description = "estimate only what takes seconds to read")
+  private boolean refines;
+
   AnalyzeCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -60,7 +66,9 @@ final class AnalyzeCommand extends ServerCommand {
               range.boundedRange(Aggregation.DEFAULT_RANGE),
               step,
               isExact,
-              allowsEstimate ? Accuracy.ACCURACY_ESTIMATE : Accuracy.ACCURACY_UNSPECIFIED);
+              refines
+                  ? Accuracy.ACCURACY_REFINE
+                  : allowsEstimate ? Accuracy.ACCURACY_ESTIMATE : Accuracy.ACCURACY_UNSPECIFIED);
       // Truncation omits unread steps, so a lack of groups then does not mean "nothing found".
       boolean isTruncated = result.statistics().hasCovered();
       output.print(

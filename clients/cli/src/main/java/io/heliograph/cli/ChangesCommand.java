@@ -1,15 +1,20 @@
 package io.heliograph.cli;
 
+import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
+import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.DurationConverter;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.ChangesView;
+import io.heliograph.cli.view.RootCauseView;
 import io.heliograph.client.HeliographClient;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +59,16 @@ final class ChangesCommand extends ServerCommand {
               + "regression)")
   private @Nullable Duration baselineOffset;
 
+  @Option(names = "--root-cause", description = "show only the likely root cause")
+  private boolean showsOnlyCause;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      converter = LimitConverter.class,
+      description = "maximum number of entries per list (default: 10)")
+  private int limit;
+
   ChangesCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -62,19 +77,43 @@ final class ChangesCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      GetChangesResponse changes = client.changes(request());
+      TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
+      if (showsOnlyCause) {
+        return rootCause(client, bounded);
+      }
+      GetChangesResponse changes = client.changes(request(bounded));
       output.print(List.of(changes), page -> ChangesView.print(changes, page));
+      output.link(Link.to("services").during(bounded));
       return ExitStatus.found(ChangesView.isFound(changes));
     }
   }
 
-  private GetChangesRequest request() {
-    TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
+  private int rootCause(HeliographClient client, TimeRange bounded) {
+    if (!operation.isEmpty() || baselineOffset != null) {
+      throw rejection("--root-cause takes neither an operation nor --against");
+    }
+    RootCause cause =
+        client
+            .rootCause(
+                FindRootCauseRequest.newBuilder().setService(service).setRange(bounded).build())
+            .getRootCause();
+    output.print(List.of(cause), page -> RootCauseView.print(cause, page));
+    cause.getSuspectsList().stream()
+        .flatMap(suspect -> suspect.getDetailsList().stream())
+        .flatMap(evidence -> evidence.getTraceIdsList().stream())
+        .findFirst()
+        .ifPresent(id -> output.link("example trace", Link.to("trace", id)));
+    output.link(Link.to().during(cause.getRange()));
+    return ExitStatus.found(cause.getSuspectsCount() > 0);
+  }
+
+  private GetChangesRequest request(TimeRange bounded) {
     GetChangesRequest.Builder request =
         GetChangesRequest.newBuilder()
             .setService(service)
             .setOperation(operation)
             .setRange(bounded)
+            .setLimit(limit)
             .setHealthyBaseline(baselineOffset == null);
     if (baselineOffset != null) {
       request.setBaseline(

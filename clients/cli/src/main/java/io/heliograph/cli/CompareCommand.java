@@ -9,6 +9,7 @@ import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.text.Completeness;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.ComparisonView;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
@@ -66,6 +67,7 @@ final class CompareCommand extends ServerCommand {
       } else {
         output.print(List.of(response), page -> ComparisonView.print(response, page));
       }
+      output.link(Link.to("trace", traceId));
       return ExitStatus.found(response.getTraceCount() > 0);
     }
   }

@@ -12,6 +12,7 @@ import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.Correlated;
 import io.heliograph.cli.text.Json;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.text.OtlpJsonPrinter;
 import io.heliograph.cli.view.CorrelatedTrace;
 import io.heliograph.cli.view.CorrelationViews;
@@ -66,10 +67,11 @@ final class CorrelateCommand extends ServerCommand {
       if (isJson) {
         parts.forEachRemaining(part -> output.line(json(part)));
       } else {
-        show(CorrelatedTrace.of(parts));
+        CorrelatedTrace.of(parts).printRelated(output.page());
       }
     }
     output.flush();
+    output.link(Link.to("trace", subject));
   }
 
   /** Formats spans and metrics as OTLP JSON, and other messages as the API's JSON. */
@@ -79,10 +81,6 @@ final class CorrelateCommand extends ServerCommand {
       case METRICS -> OtlpJsonPrinter.metrics(part.getMetrics().getResourceMetricsList());
       default -> Json.of(part);
     };
-  }
-
-  private void show(CorrelatedTrace trace) {
-    trace.printRelated(output.page());
   }
 
   private void logRecord(HeliographClient client) {

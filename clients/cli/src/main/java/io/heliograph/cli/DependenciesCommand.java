@@ -14,6 +14,7 @@ import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.DependencyReport;
 import io.heliograph.cli.query.DependencyType;
 import io.heliograph.cli.query.States;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.DependencyViews;
 import io.heliograph.client.HeliographClient;
 import java.time.Duration;
@@ -84,6 +85,7 @@ final class DependenciesCommand extends ServerCommand {
         page ->
             DependencyViews.list(
                 response, States.ofDependencies(client, deployment, range.range()), times, page));
+    output.link(Link.to("dependencies").during(times).with("env", deployment));
     return output.found(
         response.getDependenciesCount(),
         "no calls to a database, queue or external host in the time range");
@@ -102,6 +104,11 @@ final class DependenciesCommand extends ServerCommand {
                 .setExact(isExact)
                 .build());
     output.print(report.responses(), page -> DependencyViews.print(report, times, page));
+    Link link =
+        DependencyType.of(report.metrics().getDependency().getNode().getType())
+            .map(found -> Link.to("dependencies", found.toString()))
+            .orElseGet(() -> Link.to("dependencies"));
+    output.link(link.during(times).with("name", dependency).with("env", deployment));
     return ExitStatus.found(true);
   }
 }

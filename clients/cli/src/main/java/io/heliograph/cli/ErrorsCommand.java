@@ -25,6 +25,7 @@ import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.ErrorGroupView;
 import io.heliograph.client.HeliographClient;
 import java.util.ArrayList;
@@ -136,7 +137,7 @@ final class ErrorsCommand extends ServerCommand {
   @Option(
       names = "--deploy",
       paramLabel = "VERSION",
-      description = "only groups that are new since this deploy")
+      description = "only groups new since this deploy, or 'latest'")
   private String version = "";
 
   @Option(names = "--new", description = "only groups first seen in the time range")
@@ -234,7 +235,7 @@ final class ErrorsCommand extends ServerCommand {
             .setText(text)
             .addAllStatus(statuses.stream().map(it -> ErrorGroupView.status(it.name())).toList())
             .setSinceDeploy(isSinceDeploy || !version.isEmpty())
-            .setVersion(version)
+            .setVersion(version.equals("latest") ? "" : version)
             .setOnlyNew(isOnlyNew)
             .setSteps(ErrorGroupView.TREND_STEPS)
             .setLimit(limit.forRanking(ErrorGroupView.LIMIT_MAX))
@@ -258,6 +259,7 @@ final class ErrorsCommand extends ServerCommand {
                 .setSteps(ErrorGroupView.TREND_STEPS)
                 .build());
     output.print(List.of(found), page -> ErrorGroupView.print(found, page));
+    output.link(Link.to("errors", found.getGroup().getId()).during(found.getRange()));
     return ExitStatus.FOUND;
   }
 

@@ -82,6 +82,7 @@ public final class HeliographCli {
           .put("compare", CompareCommand::new)
           .put("correlate", CorrelateCommand::new)
           .put("patterns", PatternsCommand::new)
+          .put("attributes", AttributesCommand::new)
           .put("plan", PlanCommand::new)
           .put("slow-queries", SlowQueriesCommand::new)
           .put("usage", UsageCommand::new)
@@ -92,7 +93,7 @@ public final class HeliographCli {
           .put(
               "import",
               environment -> new ImportCommand(environment, new PrometheusOptions(environment)))
-          .put("mcp", McpCommand::new)
+          .put("mcp", environment -> new McpCommand(environment, McpTools::all))
           .put(
               "documents",
               environment ->

@@ -2,6 +2,7 @@ package io.heliograph.cli;
 
 import io.heliograph.api.v1.GetHostRequest;
 import io.heliograph.api.v1.GetHostResponse;
+import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.cli.option.Environment;
@@ -10,6 +11,7 @@ import io.heliograph.cli.option.FilterOptions;
 import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.HostTables;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
@@ -51,6 +53,9 @@ final class HostsCommand extends ServerCommand {
   @Option(names = "--cluster", paramLabel = "NAME", description = "the Kubernetes cluster of NAME")
   private String cluster = "";
 
+  @Option(names = "--pod-namespace", hidden = true, description = "as in NAMESPACE/POD")
+  private String podNamespace = "";
+
   @Option(names = "--environment", paramLabel = "NAME", description = "exclude other environments")
   private String deployment = "";
 
@@ -81,6 +86,7 @@ final class HostsCommand extends ServerCommand {
         response.getHostsList(),
         response.getTotalCount(),
         page -> HostTables.list(request, response, page));
+    output.link(link(listsPods));
     return output.found(
         response.getHostsCount(), "no " + (listsPods ? "pods" : "hosts") + " in the time range");
   }
@@ -91,13 +97,23 @@ final class HostsCommand extends ServerCommand {
         client.host(
             GetHostRequest.newBuilder()
                 .setName(qualifiedName.substring(slash + 1))
-                .setNamespace(qualifiedName.substring(0, Math.max(0, slash)))
+                .setNamespace(slash < 0 ? podNamespace : qualifiedName.substring(0, slash))
                 .setCluster(cluster)
                 .setPod(listsPods || slash >= 0)
                 .setRange(range.range())
                 .setEnvironment(deployment)
                 .build());
     output.print(List.of(response), page -> HostTables.details(response, page));
-    return ExitStatus.found(true);
+    Host host = response.getHost();
+    output.link(
+        link(host.getPod())
+            .with("cluster", host.getCluster())
+            .with("namespace", host.getNamespace())
+            .with("name", host.getName()));
+    return ExitStatus.FOUND;
+  }
+
+  private Link link(boolean isOfPods) {
+    return Link.to("hosts").during(range.range()).with("view", isOfPods ? "pods" : "");
   }
 }

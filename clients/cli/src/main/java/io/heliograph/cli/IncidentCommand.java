@@ -21,6 +21,7 @@ import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.IncidentView;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
@@ -92,6 +93,9 @@ final class IncidentCommand extends ServerCommand {
   @Option(names = "--timeline", description = "show only the timeline")
   private boolean showsTimeline;
 
+  @Option(names = "--quiet", hidden = true, description = "do not show the incident")
+  private boolean isQuiet;
+
   IncidentCommand(Environment environment) {
     super(environment);
   }
@@ -110,6 +114,10 @@ final class IncidentCommand extends ServerCommand {
     try (HeliographClient client = server.connect(author.name())) {
       record(client);
       decide(client).ifPresent(this::report);
+      if (isQuiet) {
+        output.notices().print("done");
+        return ExitStatus.FOUND;
+      }
       return exports ? export(client) : showsTimeline ? timeline(client) : show(client);
     }
   }
@@ -185,6 +193,7 @@ final class IncidentCommand extends ServerCommand {
   private int show(HeliographClient client) {
     GetIncidentResponse found = client.incident(id);
     output.print(List.of(found), page -> IncidentView.print(found, client, page));
+    output.link(Link.to("incidents", found.getIncident().getId()));
     return ExitStatus.FOUND;
   }
 

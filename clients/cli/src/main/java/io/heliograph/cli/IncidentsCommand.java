@@ -159,7 +159,7 @@ final class IncidentsCommand extends ServerCommand {
         incidents,
         found.getTotal(),
         page -> page.list(IncidentView.list(incidents).withTotal(found.getTotal())));
-    found.getWarningsList().forEach(output.notices()::print);
+    found.getWarningsList().forEach(warning -> output.notices().print("incomplete: " + warning));
     if (incidents.isEmpty()) {
       output
           .notices()

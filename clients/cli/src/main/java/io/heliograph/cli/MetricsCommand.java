@@ -46,8 +46,6 @@ final class MetricsCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
-  private final Environment environment;
-
   @Mixin private final RangeOptions range;
 
   @Parameters(
@@ -72,9 +70,18 @@ final class MetricsCommand extends ServerCommand {
       description = "maximum number of metrics or series (default: 1000)")
   private int limit = 1_000;
 
+  @Option(names = "--contains", paramLabel = "TEXT", description = "list only names with this text")
+  private String contained = "";
+
+  @Option(
+      names = "--promql",
+      hidden = true,
+      description = "read a name as PromQL too, and evaluate a range only with --since")
+  private boolean isPromql;
+
   MetricsCommand(Environment environment) {
     super(environment, OutputOptions.ofTelemetry(environment));
-    this.environment = environment;
+
     this.range = new RangeOptions(environment);
   }
 
@@ -84,7 +91,7 @@ final class MetricsCommand extends ServerCommand {
       if (query == null) {
         return list(client);
       }
-      boolean isName = NAME.matcher(query).matches();
+      boolean isName = !isPromql && NAME.matcher(query).matches();
       if (isName && printSeries(client, query)) {
         return ExitStatus.FOUND;
       }
@@ -102,10 +109,19 @@ final class MetricsCommand extends ServerCommand {
   private int list(HeliographClient client) {
     ListMetricsResponse response =
         client.listMetrics(
-            ListMetricsRequest.newBuilder().setRange(range.range()).setLimit(limit).build());
+            ListMetricsRequest.newBuilder()
+                .setRange(range.range())
+                .setContains(contained)
+                .setLimit(limit)
+                .build());
     output.print(
         response.getMetricsList(), page -> page.table(MetricTable.of(response, page.terminal())));
-    return output.found(response.getMetricsCount(), "no metrics received");
+    if (response.getMetricsCount() == limit) {
+      output.notices().print("there may be more (raise --limit, or filter with --contains)");
+    }
+    return output.found(
+        response.getMetricsCount(),
+        contained.isEmpty() ? "no metrics received" : "no metric's name contains " + contained);
   }
 
   /** Prints a metric's series and returns whether any exist. */
@@ -139,7 +155,9 @@ final class MetricsCommand extends ServerCommand {
   private int evaluate(HeliographClient client, String expression) {
     QueryResponse response = client.queryMetrics(request(expression));
     if (response.getSeriesCount() > 0 || !response.getText().isEmpty()) {
-      output.print(response.getSeriesList(), page -> new QueriedValues(response).print(page));
+      output.print(
+          response.getSeriesCount() > 0 ? response.getSeriesList() : List.of(response),
+          page -> new QueriedValues(response).print(page));
     } else {
       output
           .notices()
@@ -158,11 +176,13 @@ final class MetricsCommand extends ServerCommand {
   private QueryRequest request(String expression) {
     QueryRequest.Builder request = QueryRequest.newBuilder().setQuery(expression);
     TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
-    if (!range.isGiven() && step == null) {
+    if (isPromql ? range.range().getStartUnixNano() == 0 : !range.isGiven() && step == null) {
       return request.setStartUnixNano(bounded.getEndUnixNano()).build();
     }
-    int columns = QueriedValues.chartColumns(environment.terminal().columns());
-    long stepNanos = step == null ? QuerySteps.nanos(bounded, columns) : step.toNanos();
+    long stepNanos =
+        step == null
+            ? QuerySteps.nanos(bounded, QueriedValues.valuesPerSeries(output.page()))
+            : step.toNanos();
     // Without --step, the last step falls on the end of the range, so the newest data is shown.
     long lengthNanos = bounded.getEndUnixNano() - bounded.getStartUnixNano();
     long skippedNanos = step == null ? lengthNanos % stepNanos : 0;

@@ -8,8 +8,12 @@ import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.LogQueryInput;
+import io.heliograph.cli.text.Completeness;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.PatternTable;
 import io.heliograph.client.HeliographClient;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +28,7 @@ final class PatternsCommand extends ServerCommand {
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(arity = "0..*", paramLabel = "QUERY", description = "log search, as for 'logs'")
-  private String[] query = {};
+  private List<String> query = new ArrayList<>();
 
   @Option(names = "--exact", description = "scan all records instead of sampling large results")
   private boolean isExact;
@@ -52,6 +56,18 @@ final class PatternsCommand extends ServerCommand {
           response.getPatternsList(),
           response.getKinds(),
           page -> page.list(PatternTable.of(response)));
+      output
+          .toolPage()
+          .ifPresent(page ->
+              page.note(
+                  Completeness.atLeast()
+                      + response.getTotal()
+                      + " records, "
+                      + response.getKinds()
+                      + " patterns"));
+      if (!LogQueryInput.isLogql(text)) {
+        output.link(Link.to("logs").during(request.getRange()).with("q", text));
+      }
       return output.found(response.getPatternsCount(), "no log record matches");
     }
   }

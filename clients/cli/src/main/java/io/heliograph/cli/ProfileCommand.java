@@ -15,6 +15,7 @@ import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.ProfileRequests;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.ProfileView;
 import io.heliograph.client.HeliographClient;
 import java.io.FileOutputStream;
@@ -100,6 +101,9 @@ final class ProfileCommand extends ServerCommand {
       description = "write the selected samples to a pprof file")
   private @Nullable Path file;
 
+  @Option(names = "--types", hidden = true, description = "list the types of SERVICE")
+  private boolean listsTypes;
+
   ProfileCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -109,7 +113,7 @@ final class ProfileCommand extends ServerCommand {
   public Integer call() {
     GetProfileRequest request = request();
     try (HeliographClient client = server.connect()) {
-      if (service.isEmpty()) {
+      if (service.isEmpty() || listsTypes) {
         return list(client, request.getSelection().getRange());
       }
       return file == null ? show(client, request) : download(client, request.getSelection(), file);
@@ -143,7 +147,8 @@ final class ProfileCommand extends ServerCommand {
 
   private int list(HeliographClient client, TimeRange times) {
     ListProfileTypesResponse response =
-        client.profileTypes(ListProfileTypesRequest.newBuilder().setRange(times).build());
+        client.profileTypes(
+            ListProfileTypesRequest.newBuilder().setRange(times).setService(service).build());
     output.print(response.getServicesList(), page -> ProfileView.types(response, page));
     return output.found(response.getServicesCount(), "no profiles in the time range");
   }
@@ -151,6 +156,19 @@ final class ProfileCommand extends ServerCommand {
   private int show(HeliographClient client, GetProfileRequest request) {
     GetProfileResponse response = client.profile(request);
     output.print(List.of(response), page -> ProfileView.print(response, page));
+    // The URL has no parameter for a filter or a speed, and must not stand for other samples.
+    if (where.isEmpty() && !isSlow) {
+      ProfileSelection selection = request.getSelection();
+      output.link(
+          "as a pprof file",
+          Link.to("api", "heliograph", "v1", "pprof")
+              .with("service", service)
+              .with("type", type)
+              .with("unit", unit)
+              .with("spans", selection.getSpans())
+              .with("start", Long.toString(selection.getRange().getStartUnixNano()))
+              .with("end", Long.toString(selection.getRange().getEndUnixNano())));
+    }
     return ExitStatus.found(response.getFunctionCount() > 0);
   }
 

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.ListDroppedSpansRequest;
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.Service;
+import io.heliograph.api.v1.ServiceCalls;
 import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.api.v1.StateCorrection;
 import io.heliograph.api.v1.StateCorrection.Treatment;
@@ -25,10 +26,12 @@ import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Json;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.ServiceTables;
 import io.heliograph.client.HeliographClient;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +72,7 @@ final class ServicesCommand extends ServerCommand {
 
   @Option(
       names = "--calls",
-      description = "list the calls between services (default range: the last hour)")
+      description = "list the calls between services, or of NAME (default range: the last hour)")
   private boolean listsCalls;
 
   @Option(
@@ -196,7 +199,7 @@ final class ServicesCommand extends ServerCommand {
         .getServicesList()
         .stream()
         .map(one -> one.getSummary() + " Its figures lack them. " + one.getAdvice())
-        .forEach(notice -> output.notices().print(Formats.printable(notice)));
+        .forEach(output.quotingNotices()::print);
   }
 
   /** Prints to standard error, so that standard output is only the table. */
@@ -236,13 +239,21 @@ final class ServicesCommand extends ServerCommand {
                 .setRange(bounded)
                 .setEnvironment(deployment)
                 .build());
+    List<ServiceCalls> calls =
+        response.getCallsList().stream()
+            .filter(call ->
+                service == null
+                    || service.equals(call.getFrom().getName())
+                    || service.equals(call.getTo().getName()))
+            .toList();
     output.print(
-        response.getCallsList(),
+        calls,
         page -> {
           States callees =
               states(client, "").and(States.ofDependencies(client, deployment, range.range()));
-          page.list(ServiceTables.calls(response.getCallsList(), callees::of, bounded));
+          page.list(ServiceTables.calls(calls, callees::of, bounded));
         });
-    return output.found(response.getCallsCount(), "no calls in the time range");
+    output.link(Link.to("services").during(bounded));
+    return output.found(calls.size(), "no calls in the time range");
   }
 }

@@ -9,11 +9,15 @@ import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.Format;
 import io.heliograph.cli.option.OutputOptions;
 import io.heliograph.cli.option.ServerCommand;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.text.OtlpJsonPrinter;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.view.CorrelatedTrace;
 import io.heliograph.cli.view.ExceptionsView;
 import io.heliograph.cli.view.PathTable;
+import io.heliograph.cli.view.SpanDetails;
+import io.heliograph.cli.view.SpanTree;
+import io.heliograph.cli.view.TraceDigest;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.client.Parts;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
@@ -42,6 +46,17 @@ final class TraceCommand extends ServerCommand {
       description = "print all stack traces as they were sent, including library frames")
   private boolean hasRawStackTraces;
 
+  @Option(
+      names = "--summary",
+      description = "show the critical path, errors and slowest spans, and fold repeated calls")
+  private boolean isSummary;
+
+  @Option(
+      names = "--span",
+      paramLabel = "ID",
+      description = "show only this span, in full; repeatable")
+  private List<String> spanIds = new ArrayList<>();
+
   TraceCommand(Environment environment) {
     super(environment, OutputOptions.ofTelemetry(environment));
   }
@@ -49,18 +64,30 @@ final class TraceCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      if (output.format() == Format.TABLE) {
-        show(client, output.page());
+      if (output.format() != Format.TABLE) {
+        // OTLP JSON is the only JSON format of a trace.
+        output.line(OtlpJsonPrinter.traces(spans(client)));
+      } else if (!spanIds.isEmpty()) {
+        if (!SpanDetails.print(spans(client), spanIds, output.page())) {
+          throw rejection("span: " + spanIds + " (expected: IDs of the trace's spans)");
+        }
+      } else if (isSummary) {
+        new TraceDigest(SpanTree.rows(spans(client)))
+            .print(client.criticalPath(traceId), output.page());
+        output
+            .toolPage()
+            .ifPresent(
+                page -> page.note("its log records: search_logs with query=trace:" + traceId));
       } else {
-        printOtlp(client);
+        show(client, output.page());
       }
       output.flush();
+      output.link(Link.to("trace", traceId));
       return ExitStatus.FOUND;
     }
   }
 
-  /** Prints the trace as OTLP JSON, its only JSON format. */
-  private void printOtlp(HeliographClient client) {
+  private List<ResourceSpans> spans(HeliographClient client) {
     List<ResourceSpans> spans = new ArrayList<>();
     try (Parts<GetTraceResponse> parts = client.trace(traceId)) {
       while (parts.hasNext()) {
@@ -68,7 +95,7 @@ final class TraceCommand extends ServerCommand {
         spans.addAll(part.getResourceSpansList());
       }
     }
-    output.line(OtlpJsonPrinter.traces(spans));
+    return spans;
   }
 
   private void show(HeliographClient client, Page page) {

@@ -10,7 +10,7 @@ import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.TraceQueryInput;
-import io.heliograph.cli.text.Completeness;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.TraceListView;
 import io.heliograph.client.HeliographClient;
 import java.util.ArrayList;
@@ -49,6 +49,9 @@ final class TracesCommand extends ServerCommand {
       description = "maximum number of traces (default: 20)")
   private int limit = 20;
 
+  @Option(names = "--cursor", hidden = true, description = "start at this page of the result")
+  private String cursor = "";
+
   TracesCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -67,7 +70,9 @@ final class TracesCommand extends ServerCommand {
             page.getTracesList().subList(0, Math.min(remaining, page.getTracesCount()));
         output.print(traces, shown -> shown.table(TraceListView.table(traces, shown.terminal())));
         remaining -= traces.size();
-        hasMore = pages.hasNext() || traces.size() < page.getTracesCount();
+        hasMore =
+            !output.stopsAt(page.getNextCursor())
+                && (pages.hasNext() || traces.size() < page.getTracesCount());
       }
       return conclude(limit - remaining, hasMore);
     }
@@ -75,17 +80,20 @@ final class TracesCommand extends ServerCommand {
 
   private int conclude(int found, boolean hasMore) {
     if (found == 0) {
-      output.notices().print(Completeness.nothing("no trace matches"));
-    } else if (hasMore) {
+      return output.found(0, "no trace matches");
+    }
+    if (hasMore) {
       output.notices().print("more results exist (raise --limit or narrow the query)");
     }
-    return ExitStatus.found(found > 0);
+    output.link(Link.to("trace", "TRACE"));
+    return ExitStatus.FOUND;
   }
 
   private SearchTracesRequest request() {
     SearchTracesRequest.Builder request =
         SearchTracesRequest.newBuilder()
             .setRange(range.range())
+            .setCursor(cursor)
             .setLimit(Math.min(limit, MAX_PAGE_SIZE))
             .setOrder(
                 isLongestFirst

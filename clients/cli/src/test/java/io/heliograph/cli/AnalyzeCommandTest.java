@@ -160,7 +160,8 @@ class AnalyzeCommandTest {
   private String callTool(Map<String, Object> arguments) {
     try (HeliographClient client = console.api.client(HeliographClient.Options.DEFAULT)) {
       Links links = new Links("http://host", Optional.empty());
-      Toolbox tools = new Toolbox(client, links, () -> Console.NOW, _ -> Optional.empty());
+      Toolbox tools =
+          new Toolbox(McpTools.all(false), client, links, () -> Console.NOW, _ -> Optional.empty());
       return tools.call(tools.tool("analyze"), arguments).text();
     }
   }
@@ -185,6 +186,7 @@ class AnalyzeCommandTest {
     try (HeliographClient client = console.api.client(HeliographClient.Options.DEFAULT)) {
       Toolbox tools =
           new Toolbox(
+              McpTools.all(false),
               client,
               new Links("http://localhost", Optional.empty()),
               () -> Console.NOW,

@@ -118,7 +118,8 @@ class DependenciesCommandTest {
     serve(GraphNode.Type.TYPE_MESSAGING);
     try (HeliographClient client = console.api.client(HeliographClient.Options.DEFAULT)) {
       Links links = new Links("http://host", Optional.empty());
-      Toolbox tools = new Toolbox(client, links, () -> Console.NOW, _ -> Optional.empty());
+      Toolbox tools =
+          new Toolbox(McpTools.all(false), client, links, () -> Console.NOW, _ -> Optional.empty());
 
       String text = tools.call(tools.tool("get_dependencies"), Map.of("name", "a/b")).text();
 

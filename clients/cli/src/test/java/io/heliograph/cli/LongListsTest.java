@@ -166,6 +166,7 @@ class LongListsTest {
     try (HeliographClient client = console.api.client(HeliographClient.Options.DEFAULT)) {
       Toolbox tools =
           new Toolbox(
+              McpTools.all(false),
               client,
               new Links("http://127.0.0.1", Optional.empty()),
               () -> Console.NOW,

@@ -408,6 +408,11 @@ public final class HeliographClient implements AutoCloseable {
     return new HeliographClient(channel, options, authorization, false, interceptors);
   }
 
+  /** Returns a client like this one, whose {@link #close} leaves the connection open. */
+  public HeliographClient shared() {
+    return withAuthorization(authorization);
+  }
+
   /**
    * Returns a client on this connection whose calls pass through an interceptor, in place of any
    * earlier one. Closing it has the same effect as closing this client.

@@ -100,7 +100,7 @@ public record RequestField(List<FieldDescriptor> path) {
   }
 
   /** The preferred names of the values of an enum field, without the unspecified value. */
-  public List<String> choices() {
+  private List<String> choices() {
     return field().getEnumType().getValues().stream()
         .filter(value -> value.getNumber() != 0)
         .map(value -> names(value).getFirst())

@@ -1,7 +1,7 @@
 /**
  * The native API as its {@code .proto} files declare it: services, methods, their options and
- * comments, and the fields of requests. Permissions, HTTP routes, the OpenAPI document and the
- * arguments of MCP tools are derived from it.
+ * comments, and the fields of requests. Permissions, HTTP routes and the OpenAPI document are
+ * derived from it.
  *
  * <p>Starting point: {@link io.heliograph.api.definition.ApiServices}. All types are immutable.
  */

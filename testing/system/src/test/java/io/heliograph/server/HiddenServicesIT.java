@@ -18,6 +18,7 @@ import io.heliograph.api.definition.ApiMethod;
 import io.heliograph.api.definition.ApiServices;
 import io.heliograph.api.v1.RpcPermission;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cli.McpTools;
 import io.heliograph.cli.tool.Links;
 import io.heliograph.cli.tool.Tool;
 import io.heliograph.cli.tool.Toolbox;
@@ -521,6 +522,7 @@ class HiddenServicesIT {
                 HeliographClient.Options.DEFAULT,
                 Credentials.NONE.withToken(user.token())));
     return new Toolbox(
+        McpTools.all(false),
         client,
         new Links("http://127.0.0.1", Optional.empty()),
         InstantSource.system(),

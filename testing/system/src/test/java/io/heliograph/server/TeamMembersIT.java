@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.text.OutsideScope;
 import io.heliograph.cli.Invocation;
+import io.heliograph.cli.McpTools;
 import io.heliograph.cli.tool.Links;
 import io.heliograph.cli.tool.Toolbox;
 import io.heliograph.client.Credentials;
@@ -107,6 +108,7 @@ class TeamMembersIT {
             Credentials.NONE.withToken(member))) {
       Toolbox tools =
           new Toolbox(
+              McpTools.all(false),
               client,
               new Links("http://127.0.0.1", Optional.empty()),
               InstantSource.system(),

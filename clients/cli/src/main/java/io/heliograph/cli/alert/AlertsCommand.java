@@ -30,7 +30,7 @@ public final class AlertsCommand extends ServerCommand {
           client.alerts(ListAlertsRequest.newBuilder().setLimit(limit.given()).build());
       output.printList(
           found.getAlertsList(), found.getTotal(), page -> page.list(IncidentView.firing(found)));
-      found.getWarningsList().forEach(output.notices()::print);
+      found.getWarningsList().forEach(warning -> output.notices().print("incomplete: " + warning));
       return output.found(found.getAlertsCount(), "no alerts fire");
     }
   }

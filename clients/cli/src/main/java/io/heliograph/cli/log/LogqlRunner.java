@@ -9,15 +9,13 @@ import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.query.LogQueryInput;
 import io.heliograph.cli.query.QuerySteps;
 import io.heliograph.cli.text.Completeness;
-import io.heliograph.cli.text.Terminal;
 import io.heliograph.cli.view.QueriedValues;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.client.Parts;
 import java.time.Duration;
 
 /** Runs a LogQL log or metric query and prints the result. */
-record LogqlRunner(
-    HeliographClient client, RangeOptions range, LogPrinter printer, Terminal terminal) {
+record LogqlRunner(HeliographClient client, RangeOptions range, LogPrinter printer) {
 
   private static final int MAX_LINES = 10_000;
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
@@ -34,7 +32,7 @@ record LogqlRunner(
                     : SearchLogsRequest.Order.ORDER_NEWEST);
     if (LogQueryInput.isMetricQuery(query)) {
       TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
-      int columns = QueriedValues.chartColumns(terminal.columns());
+      int columns = QueriedValues.valuesPerSeries(printer.output().page());
       request.setRange(bounded).setStepNanos(QuerySteps.nanos(bounded, columns));
     } else {
       request.setRange(range.range());

@@ -8,7 +8,10 @@ import io.heliograph.cli.option.OutputOptions;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.LogQueryInput;
+import io.heliograph.cli.text.Link;
 import io.heliograph.client.HeliographClient;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +27,6 @@ public final class LogsCommand extends ServerCommand {
 
   private static final int DEFAULT_LIMIT = 100;
 
-  private final Environment environment;
-
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RangeOptions range;
   @Mixin final FilterOptions filter = new FilterOptions(server);
@@ -37,7 +38,7 @@ public final class LogsCommand extends ServerCommand {
           "words, \"phrases\" (the shell must keep the quotes), field:value, "
               + "severity:>=warn, trace:ID, -not, OR (docs/log-search.md); or LogQL, "
               + "recognized by its {selector}")
-  private String[] query = {};
+  private List<String> query = new ArrayList<>();
 
   @Option(
       names = {"-f", "--follow"},
@@ -64,9 +65,12 @@ public final class LogsCommand extends ServerCommand {
       description = "maximum records (default: 100; --follow: no limit)")
   private @Nullable Integer limit;
 
+  @Option(names = "--cursor", hidden = true, description = "start at this page of the result")
+  private String cursor = "";
+
   public LogsCommand(Environment environment) {
     super(environment, OutputOptions.ofTelemetry(environment));
-    this.environment = environment;
+
     this.range = new RangeOptions(environment);
   }
 
@@ -104,9 +108,10 @@ public final class LogsCommand extends ServerCommand {
   private void find(String text, LogPrinter printer) {
     try (HeliographClient client = server.connect()) {
       if (LogQueryInput.isLogql(text)) {
-        new LogqlRunner(client, range, printer, environment.terminal()).find(text, isOldestFirst);
+        new LogqlRunner(client, range, printer).find(text, isOldestFirst);
       } else {
-        new SearchRunner(client, range, printer).find(text, isOldestFirst);
+        new SearchRunner(client, range, printer).find(text, isOldestFirst, cursor);
+        output.link(Link.to("logs").during(range.range()).with("q", text));
       }
     }
   }

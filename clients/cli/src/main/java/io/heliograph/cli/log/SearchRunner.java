@@ -14,10 +14,11 @@ record SearchRunner(HeliographClient client, RangeOptions range, LogPrinter prin
   private static final int MAX_PAGE_SIZE = 10_000;
 
   /** Queries stored data and prints the result. */
-  void find(String query, boolean isOldestFirst) {
+  void find(String query, boolean isOldestFirst, String cursor) {
     SearchLogsRequest request =
         SearchLogsRequest.newBuilder()
             .setQuery(query)
+            .setCursor(cursor)
             .setRange(range.range())
             .setLimit((int) Math.min(printer.limit(), MAX_PAGE_SIZE))
             .setOrder(
@@ -34,6 +35,9 @@ record SearchRunner(HeliographClient client, RangeOptions range, LogPrinter prin
         hasMore = !printedAll || (printer.isFull() && !part.getNextCursor().isEmpty());
         if (!part.getTextQuery().isEmpty()) {
           notices.print("if the query is a pasted line, search for " + part.getTextQuery());
+        }
+        if (printer.output().stopsAt(part.getNextCursor())) {
+          return;
         }
       }
     }

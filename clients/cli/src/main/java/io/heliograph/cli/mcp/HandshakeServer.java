@@ -72,7 +72,6 @@ final class HandshakeServer {
       Function<McpTransportContext, Toolbox> toolboxes, Tool tool) {
     McpSchema.Tool definition =
         McpSchema.Tool.builder(tool.name(), tool.schema())
-            .title(tool.title())
             .description(tool.description())
             .annotations(
                 McpSchema.ToolAnnotations.builder()

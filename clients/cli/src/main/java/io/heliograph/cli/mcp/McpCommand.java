@@ -7,11 +7,14 @@ import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.cli.option.ServerOptions;
 import io.heliograph.cli.tool.Links;
+import io.heliograph.cli.tool.Tool;
 import io.heliograph.cli.tool.Toolbox;
 import io.heliograph.client.HeliographClient;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Spec;
 public final class McpCommand implements Callable<Integer> {
 
   private final Environment environment;
+  private final Function<Boolean, List<Tool>> tools;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final ServerOptions server;
@@ -46,7 +50,11 @@ public final class McpCommand implements Callable<Integer> {
 
   @Mixin private final Author author = new Author();
 
-  public McpCommand(Environment environment) {
+  /**
+   * @param tools returns the tools, given whether they may make changes
+   */
+  public McpCommand(Environment environment, Function<Boolean, List<Tool>> tools) {
+    this.tools = tools;
     this.environment = environment;
     this.server = new ServerOptions(environment);
   }
@@ -58,13 +66,11 @@ public final class McpCommand implements Callable<Integer> {
         port == null ? server.connect(author.name()) : server.connectWithoutToken()) {
       Links links = new Links(server.url(), server.tenant());
       Advice advice = server.advice();
+      List<Tool> offered = tools.apply(allowsChanges);
       Callers callers =
           new Callers(
               client,
-              caller -> {
-                Toolbox reading = new Toolbox(caller, links, environment.clock(), advice::on);
-                return allowsChanges ? reading.withChanges() : reading;
-              });
+              caller -> new Toolbox(offered, caller, links, environment.clock(), advice::on));
       McpDispatcher dispatcher = new McpDispatcher(callers.tools().apply(client));
       if (port == null) {
         StdioTransport.serve(dispatcher, System.in, System.out);

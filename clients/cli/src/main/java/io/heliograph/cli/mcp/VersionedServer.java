@@ -64,7 +64,6 @@ final class VersionedServer {
   private static McpSyncTool tool(Function<McpTransportContext, Toolbox> toolboxes, Tool tool) {
     McpSchema.Tool definition =
         McpSchema.Tool.builder(tool.name(), tool.schema())
-            .title(tool.title())
             .description(tool.description())
             .annotations(
                 McpSchema.ToolAnnotations.builder()

@@ -3,14 +3,18 @@ package io.heliograph.cli.option;
 import com.google.protobuf.Message;
 import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.text.Json;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.TerminalPage;
+import io.heliograph.cli.text.ToolPage;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -29,6 +33,9 @@ public final class OutputOptions {
 
   private Format format = Format.TABLE;
   private IntSupplier givenLimit = () -> 0;
+
+  /** Takes all output if the command runs as an MCP tool. */
+  private @Nullable ToolPage tool;
 
   private OutputOptions(Environment environment, boolean supportsOtlp) {
     this.environment = environment;
@@ -108,7 +115,41 @@ public final class OutputOptions {
   }
 
   public Page page() {
-    return new TerminalPage(out(), environment.terminal(), rowsMax(), this::printOmission);
+    return tool != null
+        ? tool
+        : new TerminalPage(out(), environment.terminal(), rowsMax(), this::printOmission);
+  }
+
+  void redirect(ToolPage page) {
+    tool = page;
+  }
+
+  /** Links a tool's result to the page of the UI with the same data. */
+  public void link(Link link) {
+    link("in the browser", link);
+  }
+
+  public void link(String label, Link link) {
+    toolPage().ifPresent(page -> page.link(label, link));
+  }
+
+  /** The page of an MCP tool; empty on the command line. */
+  public Optional<ToolPage> toolPage() {
+    return Optional.ofNullable(tool);
+  }
+
+  /**
+   * Returns whether the result ends before the page at this cursor. A tool returns one page and the
+   * cursor, whereas the command line reads on.
+   *
+   * @param cursor empty if there is no next page
+   */
+  public boolean stopsAt(String cursor) {
+    if (tool == null || cursor.isEmpty()) {
+      return false;
+    }
+    tool.note("more results: cursor=" + cursor);
+    return true;
   }
 
   /** Takes the value of {@code --limit}, which is 0 if it is absent. */
@@ -135,7 +176,11 @@ public final class OutputOptions {
 
   /** Prints a line without escaping it. */
   public void line(String text) {
-    out().println(text);
+    if (tool != null) {
+      tool.line(text);
+    } else {
+      out().println(text);
+    }
   }
 
   /**
@@ -144,7 +189,7 @@ public final class OutputOptions {
    * @throws OutputClosedException if the reader has closed the output, so that the command can stop
    */
   public void flush() {
-    if (out().checkError()) {
+    if (tool == null && out().checkError()) {
       throw new OutputClosedException();
     }
   }
@@ -154,7 +199,12 @@ public final class OutputOptions {
   }
 
   public Notices notices() {
-    return new Notices(command.commandLine().getErr());
+    return tool != null ? new Notices(tool::note) : new Notices(command.commandLine().getErr());
+  }
+
+  /** For notices that quote telemetry. A tool returns them as data, which a model must not obey. */
+  public Notices quotingNotices() {
+    return tool != null ? new Notices(tool::line) : notices();
   }
 
   /** Returns the exit status of a search. Prints {@code emptyMessage} if there were no results. */

@@ -205,7 +205,7 @@ public final class ServerOptions {
     return credentials.isForTls() || address.regionMatches(true, 0, "https:", 0, 6);
   }
 
-  private ParameterException rejection(String message) {
+  ParameterException rejection(String message) {
     return new ParameterException(command.commandLine(), message);
   }
 }

@@ -22,10 +22,6 @@ public enum DependencyType {
     return Arrays.stream(values()).filter(type -> type.node == node).findFirst();
   }
 
-  public static Optional<DependencyType> named(String name) {
-    return Arrays.stream(values()).filter(type -> type.toString().equals(name)).findFirst();
-  }
-
   public GraphNode.Type node() {
     return node;
   }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(name = "retention", description = "Lists the retention rules and the resulting periods.")
 public final class RetentionCommand extends ServerCommand {
 
-  private RetentionCommand(Environment environment) {
+  public RetentionCommand(Environment environment) {
     super(environment);
   }
 

@@ -15,9 +15,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description = "Shows which data is thinned and which is due. Fails if thinning is blocked.")
-final class StatusCommand extends ServerCommand {
+public final class StatusCommand extends ServerCommand {
 
-  StatusCommand(Environment environment) {
+  public StatusCommand(Environment environment) {
     super(environment);
   }
 

@@ -14,6 +14,7 @@ import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.Selections;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.view.ExplanationView;
 import io.heliograph.cli.view.SloView;
 import io.heliograph.client.HeliographClient;
@@ -60,7 +61,7 @@ public final class SlosCommand extends ServerCommand {
       description = "only SLOs of this environment, and those without one")
   private String environment = "";
 
-  private SlosCommand(Environment environment) {
+  public SlosCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
   }
@@ -91,12 +92,14 @@ public final class SlosCommand extends ServerCommand {
                 .setEnvironment(environment)
                 .build());
     output.print(found.getSlosList(), page -> SloView.list(found.getSlosList(), page));
+    output.link(Link.to("slos"));
     return output.found(found.getSlosCount(), "no SLOs");
   }
 
   private int show(HeliographClient client) {
     GetSloResponse found =
         client.slo(GetSloRequest.newBuilder().setName(name).setRange(range.range()).build());
+    output.link(Link.to("slos", name));
     if (isExplained) {
       return explain(client, found.getReport());
     }
@@ -115,7 +118,7 @@ public final class SlosCommand extends ServerCommand {
     ExplainResponse response = client.explain(request.get());
     output.print(
         List.of(response), page -> ExplanationView.print(response, /* isOfSpans= */ true, page));
-    output.notices().print(SloView.explained(report, request.get()));
+    output.quotingNotices().print(SloView.explained(report, request.get()));
     return ExitStatus.found(response.getAttributesCount() > 0);
   }
 }

@@ -1,23 +1,25 @@
 package io.heliograph.cli.tool;
 
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Link;
 import io.heliograph.cli.text.Listing;
-import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Terminal;
+import io.heliograph.cli.text.ToolPage;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A page with a size limit. Lines that do not fit are omitted and counted. Telemetry is enclosed in
  * tags, so that a model can distinguish it from this program's own text. Confined to one call.
  */
-final class BoundedPage implements Page {
+public final class BoundedPage implements ToolPage {
 
-  static final int DEFAULT_BYTES = 10_000;
+  public static final int DEFAULT_BYTES = 10_000;
   static final int MAX_BYTES = 100_000;
 
   private static final String OPENING =
@@ -33,26 +35,29 @@ final class BoundedPage implements Page {
   private final int maxBytes;
   private final int rowsMax;
   private final boolean hasFilter;
+  private final Function<Link, String> urls;
   private final StringBuilder text = new StringBuilder();
-  private final List<String> notes = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, Integer> omitted = new LinkedHashMap<>();
   private String sectionTitle = "";
   private int bytes;
   private int lineCount;
 
-  BoundedPage(int maxBytes) {
-    this(maxBytes, Integer.MAX_VALUE, false);
+  public BoundedPage(int maxBytes) {
+    this(maxBytes, Integer.MAX_VALUE, false, Link::text);
   }
 
   /**
    * @param maxBytes the size limit in UTF-8 bytes; notes may exceed it slightly
    * @param rowsMax the limit for each {@link Listing}
    * @param hasFilter whether the tool can be narrowed to a namespace or team
+   * @param urls makes a link absolute
    */
-  BoundedPage(int maxBytes, int rowsMax, boolean hasFilter) {
+  BoundedPage(int maxBytes, int rowsMax, boolean hasFilter, Function<Link, String> urls) {
     this.maxBytes = maxBytes;
     this.rowsMax = rowsMax;
     this.hasFilter = hasFilter;
+    this.urls = urls;
   }
 
   @Override
@@ -83,10 +88,8 @@ final class BoundedPage implements Page {
     table(listing.first(rowsMax));
     String advice =
         "; retry with a larger "
-            + (omitted.isEmpty() ? "limit" : ToolArguments.MAX_BYTES)
-            + (hasFilter
-                ? ", or with " + ToolArguments.NAMESPACE + " or " + ToolArguments.TEAM
-                : "");
+            + (omitted.isEmpty() ? "limit" : Tool.MAX_BYTES)
+            + (hasFilter ? ", or with " + Tool.NAMESPACE + " or " + Tool.TEAM : "");
     listing
         .omission(Math.max(0, lineCount - firstRow))
         .ifPresent(omission -> note(omission + advice));
@@ -120,9 +123,14 @@ final class BoundedPage implements Page {
             + " more characters)";
   }
 
-  /** Adds a note after the result, such as how to get more data. */
-  void note(String note) {
+  @Override
+  public void note(String note) {
     notes.add(escapeClosingTag(Formats.printable(note)));
+  }
+
+  @Override
+  public void link(String label, Link link) {
+    note(label + ": " + urls.apply(link));
   }
 
   /** Renders the page. */
@@ -140,7 +148,7 @@ final class BoundedPage implements Page {
           .forEach(
               title -> page.append(", from '").append(cut(escapeClosingTag(title))).append('\''));
       page.append(" (retry with a larger ")
-          .append(ToolArguments.MAX_BYTES)
+          .append(Tool.MAX_BYTES)
           .append(", up to ")
           .append(MAX_BYTES)
           .append(", or a narrower query)\n");

@@ -11,6 +11,7 @@ import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
+import io.heliograph.cli.text.ToolPage;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,7 @@ import java.util.stream.LongStream;
 
 /**
  * Prints the result of a PromQL or LogQL expression. An instant result is a table. A range result
- * is a chart on a terminal, and one row per value elsewhere.
+ * is a chart on a terminal, one row per series for a model, and one row per value elsewhere.
  */
 public final class QueriedValues {
 
@@ -30,6 +31,9 @@ public final class QueriedValues {
 
   /** The width reserved for the other columns in a table of charts. */
   private static final int OTHER_COLUMNS = 50;
+
+  /** The number of values per series for a model, enough to see when a change began. */
+  private static final int DIGEST_VALUES = 30;
 
   private final QueryResponse response;
 
@@ -71,12 +75,12 @@ public final class QueriedValues {
             .toArray();
   }
 
-  /**
-   * Returns the chart width, so that a query can request one value per column.
-   *
-   * @param columns the terminal width, or 0 if there is no terminal
-   */
-  public static int chartColumns(int columns) {
+  /** Returns the number of values that a query should request: for a chart, one per column. */
+  public static int valuesPerSeries(Page page) {
+    int columns = page.terminal().columns();
+    if (page instanceof ToolPage) {
+      return DIGEST_VALUES;
+    }
     return columns == 0 ? 60 : Math.clamp(columns - 20L, 20, MAX_CHART_COLUMNS);
   }
 
@@ -84,6 +88,8 @@ public final class QueriedValues {
     List<QueriedSeries> series = response.getSeriesList();
     if (response.getType().equals("string")) {
       page.line(Formats.printable(response.getText()));
+    } else if (page instanceof ToolPage && times.length > 1) {
+      printDigest(series, page);
     } else if (series.stream().allMatch(one -> count(one) <= 1)
         && (times.length <= 1 || !Completeness.isPartial())) {
       page.table(latest(series));
@@ -125,6 +131,29 @@ public final class QueriedValues {
     return table;
   }
 
+  /** Prints a row per series: the minimum, the maximum, then the values in time order. */
+  private void printDigest(List<QueriedSeries> series, Page page) {
+    page.line(
+        "%s times from %s to %s UTC; - stands for no value"
+            .formatted(
+                times.length,
+                Formats.timeMillis(times[0]),
+                Formats.timeMillis(times[times.length - 1])));
+    Table table = new Table("SERIES", "MIN", "MAX", "VALUES");
+    for (QueriedSeries one : series) {
+      Chart chart = new Chart(values(one));
+      table.row(
+          name(one),
+          Formats.number(chart.range().getMin()),
+          Formats.number(chart.range().getMax()),
+          chart
+              .values()
+              .mapToObj(value -> Double.isNaN(value) ? "-" : Formats.number(value))
+              .collect(Collectors.joining(" ")));
+    }
+    page.table(table);
+  }
+
   private Table charts(List<QueriedSeries> series, int columns) {
     Table table = new Table("~SERIES", "", ">MIN", ">MAX", ">LAST");
     int chartColumns = Math.clamp(columns - OTHER_COLUMNS, 16, MAX_CHART_COLUMNS);
@@ -141,7 +170,7 @@ public final class QueriedValues {
   }
 
   private void printLargeChart(QueriedSeries series, Page page) {
-    Chart chart = new Chart(values(series)).fitted(chartColumns(page.terminal().columns()));
+    Chart chart = new Chart(values(series)).fitted(valuesPerSeries(page));
     page.title(name(series));
     List<String> lines = chart.lines(CHART_LINES);
     for (int i = 0; i < lines.size(); i++) {
@@ -183,13 +212,8 @@ public final class QueriedValues {
     return values;
   }
 
-  /** Returns the sorted timestamps at which any series has a value. */
-  public long[] times() {
-    return times.clone();
-  }
-
   /** Returns the series' values at all {@link #times}, with NaN for gaps. */
-  public double[] values(QueriedSeries series) {
+  private double[] values(QueriedSeries series) {
     Map<Long, Double> values = valuesByTime(series);
     return Arrays.stream(times)
         .mapToDouble(time -> values.getOrDefault(time, Double.NaN))

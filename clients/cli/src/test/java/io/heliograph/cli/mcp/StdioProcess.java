@@ -3,6 +3,7 @@ package io.heliograph.cli.mcp;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.cli.Console;
+import io.heliograph.cli.McpTools;
 import io.heliograph.cli.SampleTelemetry;
 import io.heliograph.cli.tool.Links;
 import io.heliograph.cli.tool.Toolbox;
@@ -45,6 +46,7 @@ final class StdioProcess {
 
   private static Toolbox tools(HeliographClient client) {
     return new Toolbox(
+        McpTools.all(false),
         client,
         new Links("http://127.0.0.1:4319", Optional.empty()),
         () -> Console.NOW,

@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,27 @@ class VersionedClientTest {
     try (HttpTransport server =
         HttpTransport.open(dispatcher, StdioProcess.callers(queryClient), 0)) {
       verifyTools(HttpClientMcpTransport.builder(server.url()).build());
+    }
+  }
+
+  /** The list is part of every conversation's context. */
+  @Test
+  void list_of_tools_has_at_most_15_kB() {
+    String meta =
+        """
+        "_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28",\
+        "io.modelcontextprotocol/clientInfo":{"name":"test","version":"1"},\
+        "io.modelcontextprotocol/clientCapabilities":{}}\
+        """;
+    for (String parameters : List.of("", meta)) {
+      String request =
+          "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/list\",\"params\":{%s}}"
+              .formatted(parameters);
+
+      String list = StdioProcess.answer(dispatcher, request).orElseThrow();
+
+      assertThat(list).contains("search_traces");
+      assertThat(list.getBytes(StandardCharsets.UTF_8).length).isLessThanOrEqualTo(15_000);
     }
   }
 

@@ -1,9 +1,18 @@
 package io.heliograph.cli.tool;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import com.google.common.io.Resources;
 import io.grpc.Status;
+import io.heliograph.api.definition.ApiServices;
+import io.heliograph.api.v1.AcknowledgeIncidentRequest;
+import io.heliograph.api.v1.AssignIncidentRequest;
+import io.heliograph.api.v1.CommentOnIncidentRequest;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
+import io.heliograph.api.v1.DocumentServiceGrpc;
 import io.heliograph.api.v1.ErrorServiceGrpc;
 import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.api.v1.FindRootCauseRequest;
@@ -12,20 +21,29 @@ import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.ListErrorGroupsRequest;
 import io.heliograph.api.v1.ListErrorGroupsResponse;
+import io.heliograph.api.v1.LogServiceGrpc;
+import io.heliograph.api.v1.PreviewSilenceRequest;
+import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.api.v1.RootCause;
+import io.heliograph.api.v1.RpcPermission;
+import io.heliograph.api.v1.SearchLogsRequest;
+import io.heliograph.api.v1.SearchLogsResponse;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.cli.Console;
 import io.heliograph.cli.HostileApi;
+import io.heliograph.cli.McpTools;
 import io.heliograph.cli.SampleTelemetry;
 import io.heliograph.client.FakeApi;
 import io.heliograph.client.HeliographClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.assertj.core.api.InstanceOfAssertFactories;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +55,7 @@ class ToolboxTest {
   private final HeliographClient client = api.client(HeliographClient.Options.DEFAULT);
   private final Toolbox toolbox =
       new Toolbox(
+          McpTools.all(false),
           client,
           new Links("http://host:4319", Optional.of("risk")),
           () -> Console.NOW,
@@ -94,46 +113,164 @@ class ToolboxTest {
   }
 
   @Test
-  void arguments_have_the_types_and_comments_of_their_fields_and_set_them() {
-    Schema schema =
-        new Schema(ListErrorGroupsRequest.getDescriptor())
-            .field("only_new")
-            .field("status")
-            .renamedField("buckets", "steps", "Steps.")
-            .requiredField("service", "Service.");
-    Map<String, Object> given =
-        Map.of("only_new", true, "status", "ignored", "buckets", 7, "service", " risk ");
+  void arguments_have_the_types_of_their_options_and_set_them() throws InterruptedException {
+    api.answer(
+        ErrorServiceGrpc.getListErrorGroupsMethod(), ListErrorGroupsResponse.getDefaultInstance());
 
-    assertThat(schema.toJson().get("properties"))
-        .asInstanceOf(InstanceOfAssertFactories.MAP)
-        .containsEntry("buckets", Map.of("type", "integer", "description", "Steps."))
+    var _ = call("list_errors", Map.of("status", "ignored", "service", " risk ", "text", ""));
+
+    assertThat(properties(toolbox.tool("list_errors")))
+        .containsEntry("limit", Map.of("type", "integer"))
         .containsEntry(
             "status",
-            Map.of(
-                "type", "string",
-                "enum", List.of("open", "regressed", "resolved", "ignored"),
-                "description", "Default: open and regressed."));
-    assertThat(
-            new ToolArguments(schema, given, Console.NOW)
-                .fill(ListErrorGroupsRequest.newBuilder())
-                .build())
-        .isEqualTo(
-            ListErrorGroupsRequest.newBuilder()
-                .setOnlyNew(true)
-                .addStatus(ErrorStatus.ERROR_STATUS_IGNORED)
-                .setSteps(7)
-                .setService("risk")
-                .build());
+            Map.of("type", "string", "enum", List.of("open", "regressed", "resolved", "ignored")));
+    assertThat(properties(toolbox.tool("analyze_latency")))
+        .containsEntry("exact", Map.of("type", "boolean"))
+        .containsEntry("tail_quantile", Map.of("type", "number"))
+        .containsEntry("values", Map.of("type", "array", "items", Map.of("type", "string")));
+    ListErrorGroupsRequest request = (ListErrorGroupsRequest) api.takeRequest();
+    assertThat(request.getStatusList()).containsExactly(ErrorStatus.ERROR_STATUS_IGNORED);
+    assertThat(request.getService()).isEqualTo("risk");
   }
 
-  /** A field's comment may be empty or refer to another message, which a model cannot look up. */
+  @SuppressWarnings("unchecked") // a JSON Schema
+  private static Map<String, Map<String, Object>> properties(Tool tool) {
+    return (Map<String, Map<String, Object>>) requireNonNull(tool.schema().get("properties"));
+  }
+
   @Test
-  void every_argument_has_a_description_of_its_own() {
-    for (Tool tool : toolbox.tools()) {
-      assertThat(tool.schema().toString())
-          .as(tool.name())
-          .doesNotContainPattern("description=[,}]|[a-z]Request\\.");
+  void options_that_a_tool_does_not_list_are_rejected() {
+    assertThat(call("read_profile", Map.of("service", "a", "pprof", "out.pb")).text())
+        .startsWith("pprof: unknown argument (expected: service, type,");
+    assertThat(call("read_incident", Map.of("id", "a", "resolve", true)).isError()).isTrue();
+  }
+
+  @Test
+  void a_query_is_never_read_as_an_option_or_a_file() throws InterruptedException {
+    api.answer(LogServiceGrpc.getSearchLogsMethod(), SearchLogsResponse.getDefaultInstance());
+
+    for (String query : List.of("--follow --token-file=pom.xml", "@pom.xml", "\"two  spaces\"")) {
+      assertThat(call("search_logs", Map.of("query", query)).isError()).isFalse();
+      assertThat(((SearchLogsRequest) api.takeRequest()).getQuery()).isEqualTo(query);
     }
+  }
+
+  @Test
+  void a_search_returns_one_page_and_continues_at_a_cursor() throws InterruptedException {
+    api.answer(
+        LogServiceGrpc.getSearchLogsMethod(),
+        SearchLogsResponse.newBuilder().setNextCursor("c2").build());
+
+    assertThat(call("search_logs", Map.of("cursor", "c1", "order", "oldest")).text())
+        .contains("more results: cursor=c2");
+
+    SearchLogsRequest request = (SearchLogsRequest) api.takeRequest();
+    assertThat(request.getCursor()).isEqualTo("c1");
+    assertThat(request.getOrder()).isEqualTo(SearchLogsRequest.Order.ORDER_OLDEST);
+    assertThat(request.getLimit()).isEqualTo(50);
+  }
+
+  /** Assistants have rules that allow tools by name, and prompts that name their arguments. */
+  @Test
+  void tools_and_arguments_of_releases_still_exist() throws IOException {
+    Map<String, Tool> tools = Maps.uniqueIndex(McpTools.all(true), Tool::name);
+    for (String line :
+        Resources.readLines(Resources.getResource("released-tools.txt"), StandardCharsets.UTF_8)) {
+      List<String> names = Splitter.on(' ').splitToList(line);
+      assertThat(tools).containsKey(names.getFirst());
+      assertThat(properties(requireNonNull(tools.get(names.getFirst()))).keySet())
+          .containsAll(names.subList(1, names.size()))
+          .contains("max_bytes");
+    }
+  }
+
+  @Test
+  void no_argument_makes_a_reading_tool_write() {
+    HostileApi.answer(api, 0);
+    ApiServices.methods().stream()
+        .filter(method -> method.permission() != RpcPermission.PERMISSION_READ)
+        .forEach(method -> api.forget(method.call()));
+
+    for (Tool tool : toolbox.tools()) {
+      properties(tool)
+          .forEach((name, schema) -> {
+            for (Object value : examples(name, schema)) {
+              Map<String, Object> arguments = requiredArguments(tool);
+              arguments.put(name, value);
+
+              Toolbox.ToolResult result = toolbox.call(tool, arguments);
+
+              // The made-up trace has no span with this ID.
+              assertThat(result.isError())
+                  .as(tool.name() + result)
+                  .isEqualTo(name.equals("span_ids"));
+            }
+          });
+    }
+  }
+
+  private static List<?> examples(String name, Map<String, Object> schema) {
+    return switch (String.valueOf(schema.get("type"))) {
+      case "boolean" -> List.of(true);
+      case "integer", "number" -> List.of(1);
+      case "array" -> List.of(List.of("a=b"));
+      default -> (List<?>) schema.getOrDefault("enum", List.of(name.equals("until") ? "1m" : "1h"));
+    };
+  }
+
+  private static Map<String, Object> requiredArguments(Tool tool) {
+    Map<String, Object> arguments = new HashMap<>();
+    if (tool.schema().get("required") instanceof List<?> required) {
+      required.forEach(name -> arguments.put((String) name, SampleTelemetry.TRACE_ID));
+    }
+    return arguments;
+  }
+
+  @Test
+  void changing_tools_make_one_change_each() throws InterruptedException {
+    HostileApi.answer(api, 0);
+    Map<String, Tool> tools = Maps.uniqueIndex(McpTools.all(true), Tool::name);
+    BiConsumer<String, Map<String, Object>> change =
+        (name, arguments) ->
+            assertThat(toolbox.call(requireNonNull(tools.get(name)), arguments).text())
+                .isEqualTo("done\n");
+
+    change.accept("acknowledge_incident", Map.of("id", "a"));
+    change.accept("acknowledge_incident", Map.of("id", "a", "withdraw", true));
+    change.accept("assign_incident", Map.of("id", "a"));
+    change.accept("assign_incident", Map.of("id", "a", "assignee", "Ada"));
+    change.accept("comment_on_incident", Map.of("id", "a", "text", "--resolve", "all_teams", true));
+
+    assertThat(((AcknowledgeIncidentRequest) api.takeRequest()).getWithdraw()).isFalse();
+    assertThat(((AcknowledgeIncidentRequest) api.takeRequest()).getWithdraw()).isTrue();
+    assertThat(((AssignIncidentRequest) api.takeRequest()).getAssignee()).isEmpty();
+    assertThat(((AssignIncidentRequest) api.takeRequest()).getAssignee()).isEqualTo("Ada");
+    assertThat(api.takeRequest())
+        .isEqualTo(
+            CommentOnIncidentRequest.newBuilder()
+                .setId("a")
+                .setText("--resolve")
+                .setAllTeams(true)
+                .build());
+    assertThat(toolbox.tools()).allMatch(Tool::isReadOnly).hasSize(tools.size() - 4);
+  }
+
+  @Test
+  void a_silence_takes_its_matchers_and_its_end() throws InterruptedException {
+    HostileApi.answer(api, 0);
+    api.answer(
+        DocumentServiceGrpc.getPutDocumentMethod(), PutDocumentResponse.getDefaultInstance());
+    Tool silence = McpTools.all(true).getLast();
+
+    assertThat(
+            toolbox
+                .call(silence, Map.of("matchers", List.of("a=b c"), "end", "2h", "owner", "risk"))
+                .text())
+        .contains("until 2023-11-15 00:13:20 UTC");
+
+    PreviewSilenceRequest preview = (PreviewSilenceRequest) api.takeRequest();
+    assertThat(preview.getMatchers(0).getValue()).isEqualTo("b c");
+    assertThat(preview.getTeam()).isEqualTo("risk");
   }
 
   @Test
@@ -193,12 +330,7 @@ class ToolboxTest {
     for (int variant = 0; variant < 7; variant++) {
       HostileApi.answer(api, variant);
       for (Tool tool : toolbox.tools()) {
-        Map<String, Object> arguments = new HashMap<>();
-        if (tool.schema().get("required") instanceof List<?> required) {
-          required.forEach(name -> arguments.put((String) name, SampleTelemetry.TRACE_ID));
-        }
-
-        Toolbox.ToolResult answer = toolbox.call(tool, arguments);
+        Toolbox.ToolResult answer = toolbox.call(tool, requiredArguments(tool));
 
         assertThat(answer.isError()).as(tool.name() + answer).isFalse();
         assertThat(answer.text()).as(tool.name()).containsOnlyOnce("</telemetry>");

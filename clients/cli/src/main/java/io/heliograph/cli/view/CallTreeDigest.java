@@ -1,8 +1,7 @@
-package io.heliograph.cli.tool;
+package io.heliograph.cli.view;
 
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Page;
-import io.heliograph.cli.view.SpanTree;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.heliograph.cli.tool;
+package io.heliograph.cli.view;
 
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Page;
@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Prints selected spans in full. */
-final class SpanDetails {
+public final class SpanDetails {
 
   private SpanDetails() {}
 
   /**
    * @param spanIds the span IDs in hexadecimal
-   * @throws BadArgumentException if the trace contains none of the spans
+   * @return whether the trace contains any of the spans
    */
-  static void print(List<ResourceSpans> spans, List<String> spanIds, Page page) {
+  public static boolean print(List<ResourceSpans> spans, List<String> spanIds, Page page) {
     Set<String> wanted = new HashSet<>();
     spanIds.forEach(id -> wanted.add(id.toLowerCase(Locale.ROOT)));
     boolean isFound = false;
@@ -35,9 +35,7 @@ final class SpanDetails {
         }
       }
     }
-    if (!isFound) {
-      throw new BadArgumentException("span_ids", spanIds + " (expected: IDs of the trace's spans)");
-    }
+    return isFound;
   }
 
   private static void print(ResourceSpans resource, Span span, Page page) {

@@ -1,11 +1,9 @@
-package io.heliograph.cli.tool;
+package io.heliograph.cli.view;
 
 import io.heliograph.api.v1.GetCriticalPathResponse;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
-import io.heliograph.cli.view.PathTable;
-import io.heliograph.cli.view.SpanTree;
 import io.heliograph.exceptions.ExceptionAttributes;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
@@ -19,11 +17,11 @@ import java.util.stream.IntStream;
  *
  * @param rows the spans in waterfall order
  */
-record TraceDigest(List<SpanTree.Row> rows) {
+public record TraceDigest(List<SpanTree.Row> rows) {
 
   private static final int MAX_LISTED_SPANS = 10;
 
-  void print(GetCriticalPathResponse path, Page page) {
+  public void print(GetCriticalPathResponse path, Page page) {
     long start = rows.stream().mapToLong(row -> row.span().getStartTimeUnixNano()).min().orElse(0);
     long end = rows.stream().mapToLong(row -> row.span().getEndTimeUnixNano()).max().orElse(0);
     page.line(

@@ -1,6 +1,5 @@
-package io.heliograph.cli.tool;
+package io.heliograph.cli.view;
 
-import io.heliograph.cli.view.SpanTree;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.ArrayList;
 import java.util.List;

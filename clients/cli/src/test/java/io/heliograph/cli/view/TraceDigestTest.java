@@ -1,11 +1,11 @@
-package io.heliograph.cli.tool;
+package io.heliograph.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.GetCriticalPathResponse;
 import io.heliograph.cli.SampleTelemetry;
-import io.heliograph.cli.view.SpanTree;
+import io.heliograph.cli.tool.BoundedPage;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
