@@ -1,14 +1,16 @@
 package io.heliograph.syntax;
 
+import java.math.BigDecimal;
 import java.util.OptionalLong;
 
 /** Durations in Go syntax, such as {@code 1h15m30.5s}, extended by days, weeks and years. */
 public final class GoDuration {
 
+  private static final long SECOND = 1_000_000_000;
+  private static final long MINUTE = 60 * SECOND;
+  private static final long HOUR = 60 * MINUTE;
   private static final String[] UNITS = {"d", "h", "m", "s", "ms", "us", "ns"};
-  private static final long[] UNIT_NANOS = {
-    86_400_000_000_000L, 3_600_000_000_000L, 60_000_000_000L, 1_000_000_000, 1_000_000, 1_000, 1
-  };
+  private static final long[] UNIT_NANOS = {24 * HOUR, HOUR, MINUTE, SECOND, 1_000_000, 1_000, 1};
 
   private GoDuration() {}
 
@@ -63,17 +65,20 @@ public final class GoDuration {
       case "ns" -> 1;
       case "us", "\u00b5s", "\u03bcs" -> 1_000;
       case "ms" -> 1_000_000;
-      case "s" -> 1_000_000_000;
-      case "m" -> 60_000_000_000L;
-      case "h" -> 3_600_000_000_000L;
-      case "d" -> 86_400_000_000_000L;
-      case "w" -> 7 * 86_400_000_000_000L;
-      case "y" -> 365 * 86_400_000_000_000L;
+      case "s" -> SECOND;
+      case "m" -> MINUTE;
+      case "h" -> HOUR;
+      case "d" -> 24 * HOUR;
+      case "w" -> 7 * 24 * HOUR;
+      case "y" -> 365 * 24 * HOUR;
       default -> 0;
     };
   }
 
-  /** Formats a duration with units. Does not support {@code Long.MIN_VALUE}. */
+  /**
+   * Formats a duration with the units that it needs, such as {@code 1d5s}. Does not support {@code
+   * Long.MIN_VALUE}.
+   */
   public static String text(long nanos) {
     if (nanos == 0) {
       return "0s";
@@ -87,5 +92,29 @@ public final class GoDuration {
       }
     }
     return text.toString();
+  }
+
+  /**
+   * Formats a duration as Go prints it: with one unit below a second, such as {@code 1.5ms}, and
+   * otherwise with all units from the largest to seconds, such as {@code 1h0m0.5s}.
+   */
+  public static String printed(long nanos) {
+    if (nanos < 0) {
+      return "-" + printed(Math.max(-nanos, 0));
+    }
+    if (nanos < 1_000) {
+      return text(nanos);
+    }
+    if (nanos < SECOND) {
+      return nanos < 1_000_000 ? decimal(nanos, 3) + "\u00b5s" : decimal(nanos, 6) + "ms";
+    }
+    return (nanos >= HOUR ? nanos / HOUR + "h" : "")
+        + (nanos >= MINUTE ? nanos % HOUR / MINUTE + "m" : "")
+        + decimal(nanos % MINUTE, 9)
+        + "s";
+  }
+
+  private static String decimal(long number, int digits) {
+    return BigDecimal.valueOf(number, digits).stripTrailingZeros().toPlainString();
   }
 }

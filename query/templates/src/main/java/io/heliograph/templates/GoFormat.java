@@ -2,6 +2,7 @@ package io.heliograph.templates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.syntax.GoDuration;
 import io.heliograph.syntax.GoNumbers;
 import io.heliograph.syntax.Literals;
 import java.time.Duration;
@@ -188,7 +189,7 @@ final class GoFormat {
       case Double number -> real(verb, number);
       case Boolean truth -> verb == 't' || verb == 'v' ? truth.toString() : null;
       case ZonedDateTime time -> string(verb, TimeLayout.PRINTED.format(time));
-      case Duration duration -> string(verb, Members.text(duration));
+      case Duration duration -> string(verb, GoDuration.printed(duration.toNanos()));
       case Struct struct -> string(verb, struct.text());
       default -> verb == 'v' ? value.toString() : null;
     };

@@ -1,6 +1,6 @@
 package io.heliograph.templates;
 
-import java.math.BigDecimal;
+import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -67,7 +67,7 @@ final class Members {
   private static @Nullable Object getMember(Duration duration, String name) {
     long nanos = duration.toNanos();
     return switch (name) {
-      case "String" -> text(duration);
+      case "String" -> GoDuration.printed(nanos);
       case "Hours" -> (double) nanos / HOUR;
       case "Minutes" -> (double) nanos / MINUTE;
       case "Seconds" -> (double) nanos / SECOND;
@@ -95,25 +95,5 @@ final class Members {
           };
       default -> null;
     };
-  }
-
-  /** Formats a duration as Go does, such as {@code 1h0m0.5s} or {@code 100ms}. */
-  static String text(Duration duration) {
-    long nanos = duration.toNanos();
-    long absoluteNanos = Math.abs(nanos);
-    String sign = nanos < 0 ? "-" : "";
-    if (absoluteNanos > 0 && absoluteNanos < SECOND) {
-      String unit = absoluteNanos >= 1_000_000 ? "ms" : absoluteNanos >= 1_000 ? "\u00b5s" : "ns";
-      return sign
-          + decimal(absoluteNanos, absoluteNanos >= 1_000_000 ? 6 : absoluteNanos >= 1_000 ? 3 : 0)
-          + unit;
-    }
-    String hours = absoluteNanos >= HOUR ? absoluteNanos / HOUR + "h" : "";
-    String minutes = absoluteNanos >= MINUTE ? absoluteNanos % HOUR / MINUTE + "m" : "";
-    return sign + hours + minutes + decimal(absoluteNanos % MINUTE, 9) + "s";
-  }
-
-  private static String decimal(long number, int digits) {
-    return BigDecimal.valueOf(number, digits).stripTrailingZeros().toPlainString();
   }
 }

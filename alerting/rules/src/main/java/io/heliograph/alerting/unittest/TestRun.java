@@ -15,7 +15,7 @@ import io.heliograph.alerting.unittest.TestGroup.ExpectedAlert;
 import io.heliograph.alerting.unittest.TestGroup.ExpressionTest;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Durations;
-import io.heliograph.syntax.GoNumbers;
+import io.heliograph.syntax.GoDuration;
 import io.heliograph.syntax.Literals;
 import java.net.URI;
 import java.time.Duration;
@@ -99,15 +99,8 @@ final class TestRun {
         .forEach(rule ->
             errors.add(
                 "    rule: %s, time: %s, err: %s"
-                    .formatted(rule.rule().name(), elapsed(now), rule.error())));
-  }
-
-  /** Formats the time since the Unix epoch as promtool does, such as {@code 1h0m5s}. */
-  private static String elapsed(long unixMillis) {
-    long minutes = unixMillis / 60_000;
-    String hours = minutes >= 60 ? minutes / 60 + "h" : "";
-    String seconds = GoNumbers.plain(unixMillis % 60_000 / 1e3) + "s";
-    return hours + (minutes > 0 ? minutes % 60 + "m" : "") + seconds;
+                    .formatted(
+                        rule.rule().name(), GoDuration.printed(now * 1_000_000), rule.error())));
   }
 
   /** Runs the alert tests whose time is between this evaluation and the next. */

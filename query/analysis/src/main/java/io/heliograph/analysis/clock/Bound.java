@@ -1,6 +1,7 @@
 package io.heliograph.analysis.clock;
 
 import com.google.common.math.LongMath;
+import io.heliograph.base.file.HumanUnits;
 import java.math.RoundingMode;
 
 /**
@@ -81,6 +82,6 @@ record Bound(long minNanos, long maxNanos) {
   }
 
   private static String signed(long nanos, RoundingMode rounding) {
-    return (nanos > 0 ? "+" : "") + DurationText.of(nanos, rounding);
+    return (nanos > 0 ? "+" : "") + HumanUnits.latency(nanos, rounding);
   }
 }

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.ClockOffset;
 import io.heliograph.api.v1.ClockOffset.State;
 import io.heliograph.api.v1.ClockWindow;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.file.HumanUnits;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -128,7 +129,7 @@ record OffsetMessages(Name host, Name peer, CallScan.Request scan) {
 
   private static String disagreement(long nanos) {
     return "The clocks were at least %s apart. "
-        .formatted(DurationText.of(nanos, RoundingMode.DOWN));
+        .formatted(HumanUnits.latency(nanos, RoundingMode.DOWN));
   }
 
   private String describe(Bound bound) {
@@ -162,6 +163,6 @@ record OffsetMessages(Name host, Name peer, CallScan.Request scan) {
                 + " its clock is ahead, or it works after responding.")
             .formatted(
                 server.name(),
-                DurationText.of(ends.lateNanos() / ends.late(), RoundingMode.HALF_UP)));
+                HumanUnits.latency(ends.lateNanos() / ends.late(), RoundingMode.HALF_UP)));
   }
 }

@@ -2,7 +2,6 @@ package io.heliograph.analysis.kubernetes;
 
 import io.heliograph.api.v1.KubernetesCondition;
 import io.heliograph.api.v1.KubernetesCondition.Kind;
-import java.time.Duration;
 
 /**
  * The condition of a pod, workload or node.
@@ -67,10 +66,5 @@ public record Condition(Kind kind, String detail, long since) {
       case KIND_THROTTLED -> new Words("Throttled", "is " + detail);
       case KIND_UNSPECIFIED, UNRECOGNIZED -> new Words("Unknown", "is in an unknown condition");
     };
-  }
-
-  static String duration(long nanos) {
-    long seconds = Duration.ofNanos(nanos).toSeconds();
-    return seconds < 120 ? seconds + " s" : seconds / 60 + " min";
   }
 }

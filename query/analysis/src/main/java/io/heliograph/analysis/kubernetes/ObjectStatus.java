@@ -1,6 +1,7 @@
 package io.heliograph.analysis.kubernetes;
 
 import io.heliograph.api.v1.KubernetesCondition;
+import io.heliograph.base.file.HumanUnits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -100,7 +101,7 @@ final class ObjectStatus {
         ? Optional.of(
             Condition.normal(
                 KubernetesCondition.Kind.KIND_UNSPECIFIED,
-                "no cluster metrics for " + Condition.duration(silence)))
+                "no cluster metrics for " + HumanUnits.age(silence)))
         : Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.analysis.kubernetes;
 
 import io.heliograph.api.v1.KubernetesCondition.Kind;
 import io.heliograph.api.v1.Pod;
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.syntax.Literals;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +61,7 @@ public final class PodMessages {
         pod.getConditionBuilder()
             .setReason(
                 (container.wasOomKilled() ? "OOM-killed " : "restarted ")
-                    + Condition.duration(time - end)
+                    + HumanUnits.age(time - end)
                     + " ago");
       }
     }

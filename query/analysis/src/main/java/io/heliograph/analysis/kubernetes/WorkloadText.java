@@ -3,6 +3,7 @@ package io.heliograph.analysis.kubernetes;
 import com.google.common.collect.Multimaps;
 import io.heliograph.analysis.kubernetes.WorkloadStatus.Affected;
 import io.heliograph.api.v1.KubernetesCondition;
+import io.heliograph.base.file.HumanUnits;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -54,9 +55,7 @@ final class WorkloadText {
         .map(rollout -> since - rollout.start())
         .filter(delay -> delay >= 0 && delay <= PodStatus.START_NANOS_MAX)
         .map(delay ->
-            delay == 0
-                ? ", since a rollout"
-                : ", " + Condition.duration(delay) + " after a rollout")
+            delay == 0 ? ", since a rollout" : ", " + HumanUnits.age(delay) + " after a rollout")
         .orElse("");
   }
 

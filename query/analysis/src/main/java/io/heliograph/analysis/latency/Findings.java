@@ -1,12 +1,12 @@
 package io.heliograph.analysis.latency;
 
-import io.heliograph.analysis.clock.DurationText;
 import io.heliograph.api.v1.AnalyzeLatencyResponseOrBuilder;
 import io.heliograph.api.v1.ClockOffset;
 import io.heliograph.api.v1.HopTime;
 import io.heliograph.api.v1.LatencyBand;
 import io.heliograph.api.v1.LatencyDistribution;
 import io.heliograph.api.v1.LatencyHop;
+import io.heliograph.base.file.HumanUnits;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -276,6 +276,6 @@ final class Findings {
   }
 
   private static String duration(double nanos) {
-    return DurationText.of(Math.round(nanos), RoundingMode.HALF_EVEN);
+    return HumanUnits.latency(Math.round(nanos), RoundingMode.HALF_EVEN);
   }
 }

@@ -5,6 +5,7 @@ import static io.heliograph.analysis.schedule.Activity.HOUR;
 import static io.heliograph.analysis.schedule.Activity.MINUTE;
 
 import io.heliograph.api.v1.SubjectState.Expectation;
+import io.heliograph.base.file.HumanUnits;
 import java.util.Optional;
 
 /** Expects a run one interval after the last, except when the weekly pattern has none. */
@@ -40,6 +41,6 @@ record FixedInterval(WeeklyPattern pattern, long interval, long duration) implem
 
   @Override
   public String describe() {
-    return "every " + Periods.text(interval);
+    return "every " + HumanUnits.period(interval);
   }
 }

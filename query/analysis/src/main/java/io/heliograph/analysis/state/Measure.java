@@ -1,6 +1,10 @@
 package io.heliograph.analysis.state;
 
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.base.file.HumanUnits;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 
 /**
  * The ways in which work can be worse than its baseline.
@@ -79,7 +83,12 @@ enum Measure {
 
   String value(Requests requests) {
     return this == ERRORS
-        ? Texts.percent(requests.errors().ratio())
-        : Texts.duration(requests.durations().quantile(quantile));
+        ? percent(requests.errors().ratio())
+        : HumanUnits.latency(requests.durations().quantile(quantile), RoundingMode.HALF_UP);
+  }
+
+  private static String percent(double ratio) {
+    BigDecimal percent = BigDecimal.valueOf(Math.rint(1e4 * ratio) / 100);
+    return percent.round(new MathContext(3)).stripTrailingZeros().toPlainString() + " %";
   }
 }

@@ -11,6 +11,7 @@ import io.heliograph.analysis.schedule.Timetable;
 import io.heliograph.analysis.schedule.Timetable.Due;
 import io.heliograph.analysis.schedule.WeeklyPattern;
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.base.file.HumanUnits;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -230,7 +231,7 @@ final class Pause {
   String text() {
     return before.count() == 0
         ? "no runs yet"
-        : "no %s in the last %s".formatted(kind.noun(0), Texts.period(nanos()));
+        : "no %s in the last %s".formatted(kind.noun(0), HumanUnits.period(nanos()));
   }
 
   /** Whether the latest work is too old to say anything about the present. */
@@ -260,7 +261,7 @@ final class Pause {
         .map(one ->
             calendar.stated.isPresent()
                 ? "overdue: a run was due %s ago, by the schedule %s"
-                    .formatted(Texts.period(end - missing.time()), one.describe())
+                    .formatted(HumanUnits.period(end - missing.time()), one.describe())
                 : "overdue: %s, usually one %s".formatted(text(), one.describe()))
         .orElseGet(this::text);
   }

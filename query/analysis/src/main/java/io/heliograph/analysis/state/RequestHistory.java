@@ -1,5 +1,6 @@
 package io.heliograph.analysis.state;
 
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.Comparator;
@@ -168,7 +169,7 @@ final class RequestHistory {
         "%s in the last %s%s"
             .formatted(
                 measure.describe(current),
-                Texts.period(current.nanos()),
+                HumanUnits.period(current.nanos()),
                 found.baseline().isEnough()
                     ? ", usually " + measure.value(found.baseline().work())
                     : "");

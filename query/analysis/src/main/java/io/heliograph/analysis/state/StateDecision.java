@@ -5,6 +5,7 @@ import io.heliograph.api.v1.StateFigures;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectState.Expectation;
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.base.file.HumanUnits;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -161,7 +162,7 @@ final class StateDecision {
       long count = figures.getStoredSpanCount();
       result.setEvidence(
           "%d %s in the last %s"
-              .formatted(count, history.kind().noun(count), Texts.period(current.nanos())));
+              .formatted(count, history.kind().noun(count), HumanUnits.period(current.nanos())));
       if (deciding.symptom.filter(Symptom::isOngoing).isEmpty()) {
         addOtherWork(figures);
       }

@@ -1,7 +1,7 @@
 package io.heliograph.gateway.tempo;
 
-import io.heliograph.gateway.bridge.GoDurations;
 import io.heliograph.gateway.bridge.SpanFilters;
+import io.heliograph.syntax.GoDuration;
 import io.heliograph.syntax.SyntaxException;
 import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.FieldType;
@@ -101,7 +101,7 @@ record QueryField(String text, Optional<FieldExpr> expression) {
             && expression.map(FieldExpr::type).equals(Optional.of(FieldType.DURATION));
     AnyValue shown =
         isDuration
-            ? SpanFilters.text(GoDurations.text(value.getIntValue()))
+            ? SpanFilters.text(GoDuration.printed(value.getIntValue()))
             : value.getValueCase() == AnyValue.ValueCase.VALUE_NOT_SET
                 ? SpanFilters.text("nil")
                 : value;

@@ -1,8 +1,8 @@
 package io.heliograph.gateway.tempo;
 
 import com.linecorp.armeria.common.QueryParams;
-import io.heliograph.gateway.bridge.GoDurations;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.syntax.GoDuration;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -75,11 +75,11 @@ record TempoParameters(QueryParams given, Map<String, String> path) {
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    return GoDurations.nanos(NUMBER.matcher(text).matches() ? text + "s" : text)
-        .filter(nanos -> nanos >= 0)
-        .or(() -> {
-          throw invalid(name, "a duration such as 15s");
-        });
+    long nanos = GoDuration.clamped(NUMBER.matcher(text).matches() ? text + "s" : text).orElse(-1);
+    if (nanos < 0) {
+      throw invalid(name, "a duration such as 15s");
+    }
+    return Optional.of(nanos);
   }
 
   private RuntimeException invalid(String name, String expected) {

@@ -1,5 +1,6 @@
 package io.heliograph.promql.syntax;
 
+import io.heliograph.syntax.GoDuration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ public final class Durations {
     31_536_000_000L, 604_800_000, 86_400_000, 3_600_000, 60_000, 1_000, 1
   };
 
-  /** Years and weeks are used only without a remainder, because 90d is clearer than 12w6d. */
+  /** Years and weeks. */
   private static final int WHOLE_UNITS = 2;
 
   /** The longest duration whose nanoseconds fit into a long. */
@@ -45,20 +46,13 @@ public final class Durations {
     }
   }
 
-  /** Formats a duration with units. */
+  /** Formats a duration. Years and weeks must be whole, because 90d is clearer than 12w6d. */
   public static String text(long millis) {
-    if (millis == 0) {
-      return "0s";
-    }
-    StringBuilder text = new StringBuilder(millis < 0 ? "-" : "");
-    long remaining = Math.abs(millis);
-    for (int unit = 0; unit < UNITS.length; unit++) {
-      boolean isUsable = unit >= WHOLE_UNITS || remaining % UNIT_MILLIS[unit] == 0;
-      if (remaining >= UNIT_MILLIS[unit] && isUsable) {
-        text.append(remaining / UNIT_MILLIS[unit]).append(UNITS[unit]);
-        remaining %= UNIT_MILLIS[unit];
+    for (int unit = 0; unit < WHOLE_UNITS; unit++) {
+      if (millis != 0 && millis % UNIT_MILLIS[unit] == 0) {
+        return millis / UNIT_MILLIS[unit] + UNITS[unit];
       }
     }
-    return text.toString();
+    return GoDuration.text(Math.clamp(millis, -MILLIS_MAX, MILLIS_MAX) * 1_000_000);
   }
 }

@@ -1,8 +1,8 @@
 package io.heliograph.gateway.jaeger.traces;
 
 import com.linecorp.armeria.common.QueryParams;
-import io.heliograph.gateway.bridge.GoDurations;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.syntax.GoDuration;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
@@ -102,7 +102,7 @@ public record JaegerParameters(QueryParams given, Map<String, String> path) {
     String text = text(names);
     return text.isEmpty()
         ? 0
-        : GoDurations.nanos(text)
+        : GoDuration.clamped(text)
             .orElseThrow(() ->
                 ApiErrors.invalid(names[0], "'" + text + "' (expected: a duration such as 1.5s)"));
   }

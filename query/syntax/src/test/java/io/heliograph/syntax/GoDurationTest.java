@@ -1,4 +1,4 @@
-package io.heliograph.gateway.bridge;
+package io.heliograph.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Durations as Go writes them. */
-class GoDurationsTest {
+class GoDurationTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -21,10 +21,10 @@ class GoDurationsTest {
     "3723000000001, 1h2m3.000000001s"
   })
   void duration_isWrittenAndReadWithUnits(long nanos, String text) {
-    assertThat(GoDurations.text(nanos)).isEqualTo(text);
-    assertThat(GoDurations.text(-nanos)).isEqualTo(nanos == 0 ? "0s" : "-" + text);
-    assertThat(GoDurations.nanos(text)).hasValue(nanos);
-    assertThat(GoDurations.nanos("-" + text)).hasValue(-nanos);
+    assertThat(GoDuration.printed(nanos)).isEqualTo(text);
+    assertThat(GoDuration.printed(-nanos)).isEqualTo(nanos == 0 ? "0s" : "-" + text);
+    assertThat(GoDuration.clamped(text)).hasValue(nanos);
+    assertThat(GoDuration.clamped("-" + text)).hasValue(-nanos);
   }
 
   @ParameterizedTest
@@ -39,13 +39,13 @@ class GoDurationsTest {
     "9999999h, 9223372036854775807"
   })
   void duration_isTheSumOfItsParts(String text, long nanos) {
-    assertThat(GoDurations.nanos(text)).hasValue(nanos);
+    assertThat(GoDuration.clamped(text)).hasValue(nanos);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "1", "s", "1x", "1 s", "1s2", "-", ".s", "1e3s", "1.2.3s", "--1s", "1s "})
   void invalidDuration_isNotParsed(String text) {
-    assertThat(GoDurations.nanos(text)).isEmpty();
+    assertThat(GoDuration.clamped(text)).isEmpty();
   }
 }
