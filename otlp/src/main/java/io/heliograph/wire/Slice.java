@@ -158,10 +158,7 @@ public final class Slice {
 
   /** Decodes the whole characters within the first {@code bytesMax} bytes. */
   public String utf8(int bytesMax) {
-    int kept = Math.min(length, bytesMax);
-    while (kept < length && kept > 0 && (array[offset + kept] & 0xC0) == 0x80) {
-      kept--;
-    }
+    int kept = Utf8.prefixLength(array, offset, length, bytesMax);
     return new String(array, offset, kept, StandardCharsets.UTF_8);
   }
 

@@ -105,6 +105,15 @@ public final class Utf8 {
         : 0;
   }
 
+  /** The length of the whole characters within the first {@code bytesMax} bytes of a text. */
+  public static int prefixLength(byte[] array, int offset, int length, int bytesMax) {
+    int kept = Math.min(length, bytesMax);
+    while (kept < length && kept > 0 && isTrail(array[offset + kept])) {
+      kept--;
+    }
+    return kept;
+  }
+
   private static boolean isTrail(int value) {
     return (value & 0xC0) == 0x80;
   }

@@ -4,6 +4,7 @@ import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.Utf8;
 import io.heliograph.wire.trace.OtherNames;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -49,7 +50,7 @@ final class StepKey {
         namespace.array(), namespace.offset(), joined, name.length() + 1, namespace.length());
     return namespace.isEmpty()
         ? name
-        : Bytes.copyOf(joined, 0, keptLength(joined, 0, joined.length));
+        : Bytes.copyOf(joined, 0, Utf8.prefixLength(joined, 0, joined.length, TEXT_BYTES_MAX));
   }
 
   static Bytes service(ServiceId id) {
@@ -92,7 +93,7 @@ final class StepKey {
 
   /** Sets the number, with its flags, and the name. */
   StepKey with(int number, Slice name) {
-    int textLength = keptLength(name.array(), name.offset(), name.length());
+    int textLength = Utf8.prefixLength(name.array(), name.offset(), name.length(), TEXT_BYTES_MAX);
     length = originEnd + textLength;
     ensure(length);
     bytes[0] = (byte) number;
@@ -116,20 +117,13 @@ final class StepKey {
   /** Returns a copy of a string, truncated as in a key. */
   static Bytes kept(Slice text) {
     return Bytes.copyOf(
-        text.array(), text.offset(), keptLength(text.array(), text.offset(), text.length()));
+        text.array(),
+        text.offset(),
+        Utf8.prefixLength(text.array(), text.offset(), text.length(), TEXT_BYTES_MAX));
   }
 
   static Bytes kept(String text) {
     return kept(new Slice().wrapUtf8(text));
-  }
-
-  /** Truncates a long string at a UTF-8 character boundary. */
-  private static int keptLength(byte[] text, int offset, int length) {
-    int kept = Math.min(length, TEXT_BYTES_MAX);
-    while (kept < length && kept > 0 && (text[offset + kept] & 0xC0) == 0x80) {
-      kept--;
-    }
-    return kept;
   }
 
   private void ensure(int needed) {

@@ -1,6 +1,7 @@
 package io.heliograph.receiver.http;
 
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -305,7 +306,7 @@ public final class JsonInput {
   /** Returns an exception with the location, the actual value and the expected value. */
   public IOException unexpected(String expected) throws IOException {
     String found = parser.currentToken() == null ? "the end" : token();
-    String shown = found.length() > 60 ? found.substring(0, 60) + "…" : found;
+    String shown = ShortText.of(found, 60);
     String where = at(parser.currentTokenLocation());
     String expectation = " (expected: " + expected + ")";
     return new QuotingException(

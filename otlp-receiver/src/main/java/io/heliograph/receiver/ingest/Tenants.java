@@ -1,6 +1,7 @@
 package io.heliograph.receiver.ingest;
 
 import io.heliograph.base.tenant.TenantName;
+import io.heliograph.base.text.ShortText;
 import java.util.Optional;
 
 /** Determines a request's tenant: the one named by a header, or else the default tenant. */
@@ -29,7 +30,7 @@ public final class Tenants {
 
   /** The error message for an invalid {@code value}. */
   public static String describeInvalid(String value) {
-    String shown = value.length() > 80 ? value.substring(0, 80) + "…" : value;
+    String shown = ShortText.of(value, 80);
     return HEADER
         + ": '"
         + shown.replaceAll("[^ -~…]", "?")

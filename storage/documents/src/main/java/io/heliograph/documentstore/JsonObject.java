@@ -1,5 +1,6 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.text.ShortText;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -56,7 +57,7 @@ public record JsonObject(String title, String folder) {
         boolean isMember = in.currentName().equals(member);
         boolean isString = in.nextToken() == JsonToken.VALUE_STRING;
         if (isMember) {
-          value = Optional.of(isString ? shortened(in.getString()) : "?");
+          value = Optional.of(isString ? ShortText.prefix(in.getString(), TEXT_LENGTH_MAX) : "?");
         }
         in.skipChildren();
       }
@@ -121,8 +122,10 @@ public record JsonObject(String title, String folder) {
       while (in.nextToken() == JsonToken.PROPERTY_NAME) {
         String member = in.currentName();
         if (in.nextToken() == JsonToken.VALUE_STRING) {
-          title = member.equals("title") ? shortened(in.getString()) : title;
-          folder = member.equals("folder") ? shortened(in.getString()) : folder;
+          title =
+              member.equals("title") ? ShortText.prefix(in.getString(), TEXT_LENGTH_MAX) : title;
+          folder =
+              member.equals("folder") ? ShortText.prefix(in.getString(), TEXT_LENGTH_MAX) : folder;
         } else {
           in.skipChildren();
         }
@@ -132,11 +135,5 @@ public record JsonObject(String title, String folder) {
       }
       return new JsonObject(title, folder);
     }
-  }
-
-  private static String shortened(String text) {
-    return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX));
   }
 }

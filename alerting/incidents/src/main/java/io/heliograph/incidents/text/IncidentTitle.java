@@ -5,6 +5,7 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.base.tenant.Production;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.incidents.cause.IncidentOrigins;
 import io.heliograph.incidents.store.Parts;
 import io.heliograph.query.detection.IncidentStates;
@@ -209,9 +210,6 @@ public final class IncidentTitle {
 
   /** Text from telemetry or from a rule can have any length, and several lines. */
   private static String shortened(String text, int codePointsMax) {
-    String line = CharMatcher.whitespace().trimAndCollapseFrom(text, ' ');
-    return line.codePointCount(0, line.length()) <= codePointsMax
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, codePointsMax - 1)) + "…";
+    return ShortText.of(CharMatcher.whitespace().trimAndCollapseFrom(text, ' '), codePointsMax - 1);
   }
 }

@@ -10,6 +10,7 @@ import io.heliograph.api.v1.PinnedChart;
 import io.heliograph.api.v1.TimelineEntry;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
@@ -166,9 +167,6 @@ record Pins(QueryContext context) {
   }
 
   private static String summary(String text) {
-    String line = UserText.flattened(text);
-    return line.codePointCount(0, line.length()) <= SUMMARY_LENGTH_MAX
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, SUMMARY_LENGTH_MAX - 1)) + "…";
+    return ShortText.of(UserText.flattened(text), SUMMARY_LENGTH_MAX - 1);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.heliograph.api.v1.DeletionExample;
 import io.heliograph.base.encoding.Bytes;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.Series;
@@ -88,15 +89,9 @@ final class DeletionExamples {
   private static DeletionExample example(long unixNanos, String service, String text) {
     return DeletionExample.newBuilder()
         .setTimeUnixNano(unixNanos)
-        .setService(cut(service))
-        .setText(cut(text))
+        .setService(ShortText.of(service, TEXT_LENGTH_MAX))
+        .setText(ShortText.of(text, TEXT_LENGTH_MAX))
         .build();
-  }
-
-  private static String cut(String text) {
-    return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX)) + "…";
   }
 
   private static String text(AnyValueView value) {

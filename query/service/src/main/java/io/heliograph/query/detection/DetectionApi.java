@@ -22,6 +22,7 @@ import io.heliograph.api.v1.ListIncidentsResponse;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.baseline.SeriesExpectations;
@@ -259,11 +260,7 @@ public final class DetectionApi implements BindableService {
   }
 
   private RuntimeException incidentNotFound(String id) {
-    return ApiErrors.notFound("no incident " + shortened(id), lagWarnings());
-  }
-
-  private static String shortened(String value) {
-    return value.length() > 80 ? value.substring(0, 80) + "…" : value;
+    return ApiErrors.notFound("no incident " + ShortText.of(id, 80), lagWarnings());
   }
 
   private static IncidentLabel label(LabelIncidentRequest request, String principal) {

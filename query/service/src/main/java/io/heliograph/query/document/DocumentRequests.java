@@ -2,6 +2,7 @@ package io.heliograph.query.document;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.text.ShortText;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.JsonObject;
@@ -62,12 +63,8 @@ public final class DocumentRequests {
 
   private static void require(boolean isValid, String field, String value, String rule) {
     if (!isValid) {
-      throw ApiErrors.invalid(field, "'" + shortened(value) + "' (expected: " + rule + ")");
+      throw ApiErrors.invalid(field, "'" + ShortText.of(value, 80) + "' (expected: " + rule + ")");
     }
-  }
-
-  private static String shortened(String value) {
-    return value.length() > 80 ? value.substring(0, 80) + "…" : value;
   }
 
   /** Rejects the tenants that are reserved for the server. */
@@ -99,7 +96,8 @@ public final class DocumentRequests {
     }
     if (!REQUEST_ID.matcher(given).matches()) {
       throw ApiErrors.invalid(
-          "request_id", "'" + shortened(given) + "' (expected: 32 hexadecimal digits, or none)");
+          "request_id",
+          "'" + ShortText.of(given, 80) + "' (expected: 32 hexadecimal digits, or none)");
     }
     return new UUID(
         Long.parseUnsignedLong(given, 0, 16, 16), Long.parseUnsignedLong(given, 16, 32, 16));

@@ -1,5 +1,6 @@
 package io.heliograph.query.plan;
 
+import io.heliograph.base.text.ShortText;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -102,6 +103,6 @@ final class FilterText {
 
   /** Truncates a long string. */
   static String shortened(String text) {
-    return text.length() <= LENGTH_MAX ? text : text.substring(0, LENGTH_MAX) + "…";
+    return ShortText.of(text, LENGTH_MAX);
   }
 }

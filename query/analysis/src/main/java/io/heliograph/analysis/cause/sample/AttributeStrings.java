@@ -1,6 +1,7 @@
 package io.heliograph.analysis.cause.sample;
 
 import io.heliograph.base.encoding.Bytes;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
@@ -52,9 +53,7 @@ final class AttributeStrings {
   }
 
   static String cut(String text) {
-    return text.codePointCount(0, text.length()) > LENGTH_MAX
-        ? text.substring(0, text.offsetByCodePoints(0, LENGTH_MAX))
-        : text;
+    return ShortText.prefix(text, LENGTH_MAX);
   }
 
   /** The value of a key for each row of a table; empty where the row has no such string. */
