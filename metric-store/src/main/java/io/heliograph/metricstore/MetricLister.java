@@ -4,12 +4,10 @@ import io.heliograph.metricstore.index.ListedSeries;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesTerm;
-import io.heliograph.metricstore.index.SeriesTotals;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.metricstore.series.Metric;
-import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
@@ -28,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
-/** Lists metrics, attribute keys and attribute values. Confined to the query thread. */
+/** Lists metrics and attribute keys. Confined to the query thread. */
 final class MetricLister {
 
   private static final int ENTRY_BYTES = 160;
@@ -127,43 +125,5 @@ final class MetricLister {
         }
       }
     }
-  }
-
-  /** Each value comes with its number of series, so this visits the selected series' ordinals. */
-  AttributeValueList values(Level level, String key, SeriesQuery query) {
-    Map<OtlpBytes, Long> counts = new HashMap<>();
-    PartKind kind = KINDS.get(level);
-    if (kind != null) {
-      PartCounts parts = new PartCounts(session, query.filter(), List.of(kind));
-      forEachSource(source ->
-          parts.count(
-              source,
-              (_, _) -> {},
-              (index, series) ->
-                  addValues(index.terms(kind), key, series.get(kind.index()), counts)));
-    }
-    List<AttributeValueList.Entry> entries = new ArrayList<>();
-    counts.forEach((value, count) -> entries.add(new AttributeValueList.Entry(value, count)));
-    entries.sort(
-        Comparator.comparingLong(AttributeValueList.Entry::seriesCount)
-            .reversed()
-            .thenComparing(entry -> entry.value().array(), Arrays::compareUnsigned));
-    int kept = Math.min(query.limit(), entries.size());
-    return new AttributeValueList(entries.subList(0, kept), session.statistics());
-  }
-
-  private void addValues(
-      TermLookup terms, String key, SeriesTotals seriesOfPart, Map<OtlpBytes, Long> counts) {
-    terms.scan(
-        SeriesTerm.attributePrefix(key),
-        (array, offset, length, parts) -> {
-          long series = seriesOfPart.of(parts);
-          if (series > 0) {
-            byte[] value = SeriesTerm.anyValue(Arrays.copyOfRange(array, offset, offset + length));
-            if (counts.merge(new OtlpBytes(value), series, Long::sum) == series) {
-              session.budget().reserve(ENTRY_BYTES + (long) value.length);
-            }
-          }
-        });
   }
 }

@@ -17,9 +17,7 @@ import java.util.Map;
  * @param headBytes approximate memory of the head points and the series index
  * @param blocks current number of block files
  * @param blockBytes current size of the block files
- * @param blockIndexBytes the part of that size that holds no points
  * @param corruptBlocks quarantined block files
- * @param checkpoints completed checkpoints
  * @param compactions completed block merges
  * @param oldestUnixNanos time of the oldest retained point; 0 if there is none
  * @param newestUnixNanos time of the newest retained point; 0 if there is none
@@ -35,9 +33,7 @@ public record MetricStoreStatistics(
     long headBytes,
     int blocks,
     long blockBytes,
-    long blockIndexBytes,
     int corruptBlocks,
-    long checkpoints,
     long compactions,
     long oldestUnixNanos,
     long newestUnixNanos,

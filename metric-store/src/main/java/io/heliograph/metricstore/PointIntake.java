@@ -243,8 +243,7 @@ final class PointIntake {
 
   /** Thread-safe. */
   MetricStoreStatistics statistics(StatisticsCollector collected) {
-    return collected.collect(
-        points.get(), rejected.asMap(), heads.checkpoints(), heads.merges(), heads.failure());
+    return collected.collect(points.get(), rejected.asMap(), heads.merges(), heads.failure());
   }
 
   /** The skipped frames by reason. Thread-safe. */

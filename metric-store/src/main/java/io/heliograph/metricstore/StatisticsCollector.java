@@ -19,7 +19,6 @@ final class StatisticsCollector {
   private long headBytes;
   private int blocks;
   private long blockBytes;
-  private long blockIndexBytes;
   private long blockPoints;
   private int corrupt;
   private long oldest = Long.MAX_VALUE;
@@ -40,7 +39,6 @@ final class StatisticsCollector {
   private void add(OpenBlock block) {
     blocks++;
     blockBytes += block.entry().sizeBytes();
-    blockIndexBytes += block.reader().sectionBytes();
     blockPoints += block.entry().pointCount();
     oldest = Math.min(oldest, block.entry().leastTimeUnixNanos());
     newest = Math.max(newest, block.entry().greatestTimeUnixNanos());
@@ -60,11 +58,7 @@ final class StatisticsCollector {
   }
 
   MetricStoreStatistics collect(
-      long points,
-      Map<String, Long> rejectedPoints,
-      long checkpoints,
-      long compactions,
-      String failure) {
+      long points, Map<String, Long> rejectedPoints, long compactions, String failure) {
     return new MetricStoreStatistics(
         points,
         rejectedPoints,
@@ -75,9 +69,7 @@ final class StatisticsCollector {
         headBytes,
         blocks,
         blockBytes,
-        blockIndexBytes,
         corrupt,
-        checkpoints,
         compactions,
         oldest == Long.MAX_VALUE ? 0 : oldest,
         newest == Long.MIN_VALUE ? 0 : newest,

@@ -12,7 +12,6 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.state.Tenant;
-import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -137,16 +136,6 @@ public sealed class StoredMetrics permits MetricStore {
         session(scope, query.startUnixNanos(), query.endUnixNanos(), budget)) {
       scan(scope, session).warnOfLimits(query.filter());
       return new MetricLister(session).keys(query.filter());
-    }
-  }
-
-  /** Lists an attribute's values in the selected series. The query's limit applies to values. */
-  public AttributeValueList attributeValues(
-      TenantScope scope, Level level, String key, SeriesQuery query, SearchBudget budget) {
-    try (ReadSession session =
-        session(scope, query.startUnixNanos(), query.endUnixNanos(), budget)) {
-      scan(scope, session).warnOfLimits(query.filter());
-      return new MetricLister(session).values(level, key, query);
     }
   }
 

@@ -323,7 +323,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void attributes_listed_haveLevelsTypesAndCounts() {
+  void attributes_listed_haveLevelsAndTypes() {
     harness.send(
         TENANT, Points.gauge("a", "m", Points.point(now, 1, RandomMetrics.integer("n", 1))));
     harness.send(
@@ -337,16 +337,6 @@ class MetricStoreTest {
         .containsExactly(
             new AttributeKey("service.name", Level.RESOURCE, Set.of(ValueType.STRING)),
             new AttributeKey("n", Level.ITEM, Set.of(ValueType.STRING, ValueType.INT)));
-    AttributeValueList values =
-        harness
-            .store()
-            .attributeValues(
-                TenantScope.all(TENANT),
-                Level.RESOURCE,
-                "service.name",
-                StoreHarness.everything(),
-                StoreHarness.budget());
-    assertThat(values.values()).hasSize(2).allMatch(entry -> entry.seriesCount() == 1);
   }
 
   @Test

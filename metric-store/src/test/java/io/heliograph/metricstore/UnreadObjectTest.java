@@ -16,7 +16,6 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.write.DeletedSeries;
-import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -64,11 +63,6 @@ class UnreadObjectTest {
         () ->
             day.store()
                 .attributeKeys(TenantScope.all(TENANT), all, budget())
-                .statistics()
-                .warnings(),
-        () ->
-            day.store()
-                .attributeValues(TenantScope.all(TENANT), Level.ITEM, "k", all, budget())
                 .statistics()
                 .warnings(),
         () ->

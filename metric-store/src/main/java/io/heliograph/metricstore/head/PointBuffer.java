@@ -255,16 +255,6 @@ public final class PointBuffer {
     release();
   }
 
-  /** The oldest timestamp; the maximum value if there are no points. */
-  public long leastTime() {
-    return leastTime;
-  }
-
-  /** The newest timestamp; the minimum value if there are no points. */
-  public long greatestTime() {
-    return greatestTime;
-  }
-
   int count() {
     return count;
   }

@@ -274,11 +274,6 @@ public final class SeriesScan implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
-  public void forEachOrigin(Filter filter, Consumer<SeriesParts> visitor) {
-    forEachOrigin(SeriesSelector.of(filter), visitor);
-  }
-
-  /** As {@link #forEachOrigin(Filter, Consumer)}. */
   public void forEachOrigin(SeriesSelector selector, Consumer<SeriesParts> visitor) {
     session.untilBudgetEnds(() -> IndexScans.forEachOrigin(session, selector, visitor));
   }

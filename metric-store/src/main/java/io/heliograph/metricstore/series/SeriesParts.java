@@ -27,8 +27,6 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
   /** Orders by metric, resource, scope and attributes. */
   public static final Comparator<SeriesParts> ORDER = SeriesParts::compare;
 
-  private static final byte[] OVERFLOW = CanonicalOtlp.overflowAttributes();
-
   /**
    * Many series can share a large part. Without these caches, reading 5,000 series with a resource
    * of 1 MB would hash and copy 5 GB. Their keys are compared by identity.
@@ -79,14 +77,6 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
     return part.length < CACHED_BYTES_MIN
         ? field(part, tag)
         : MESSAGES.computeIfAbsent(part, _ -> field(part, tag));
-  }
-
-  /**
-   * Whether it is the overflow series of its metric, whose points may be {@linkplain
-   * PointShape.Presence#SHARE shares}.
-   */
-  public boolean isOverflow() {
-    return Arrays.equals(attributes, OVERFLOW);
   }
 
   /** Decodes the parts into a series. */

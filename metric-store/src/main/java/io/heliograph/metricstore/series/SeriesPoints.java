@@ -322,10 +322,6 @@ public final class SeriesPoints {
       this.lists = lists;
     }
 
-    public int size() {
-      return size;
-    }
-
     public PointShape shape() {
       return shape;
     }

@@ -335,11 +335,6 @@ public final class HeadWriter {
     counts.abandon();
   }
 
-  /** The number of completed checkpoints. Thread-safe. */
-  public long checkpoints() {
-    return checkpoints.get();
-  }
-
   /** The number of completed merges. Thread-safe. */
   public long merges() {
     return compactor.merges();

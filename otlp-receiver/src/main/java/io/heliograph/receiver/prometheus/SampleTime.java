@@ -26,8 +26,4 @@ record SampleTime(long unixNanos, long startUnixNanos) {
     return new SampleTime(
         unixMillis * NANOS_PER_MILLI, isStartKnown ? startUnixMillis * NANOS_PER_MILLI : 0);
   }
-
-  long unixMillis() {
-    return unixNanos / NANOS_PER_MILLI;
-  }
 }

@@ -61,10 +61,6 @@ final class OpenIncident {
   /** Creates an empty instance for deserialization. */
   OpenIncident() {}
 
-  String id() {
-    return id;
-  }
-
   long startUnixSeconds() {
     return startUnixSeconds;
   }

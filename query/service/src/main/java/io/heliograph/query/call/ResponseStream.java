@@ -155,11 +155,6 @@ public final class ResponseStream<T> implements Client {
     }
   }
 
-  /** Whether a message could be sent now without waiting. */
-  public boolean isReady() {
-    return observer.isReady();
-  }
-
   @Override
   public boolean isCancelled() {
     return observer.isCancelled();

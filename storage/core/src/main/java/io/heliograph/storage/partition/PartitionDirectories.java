@@ -3,32 +3,23 @@ package io.heliograph.storage.partition;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileLinks;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Operations on a tenant's partition directories. */
 public final class PartitionDirectories {
 
   private PartitionDirectories() {}
 
-  /** The entries of a directory, sorted by name. */
-  public static List<Path> children(Path directory) throws IOException {
-    try (Stream<Path> children = Files.list(directory)) {
-      return children.sorted().toList();
-    }
-  }
-
   /** Completes the partition replacements and deletions that a shutdown or crash interrupted. */
   public static void recover(Path tenantDirectory) throws IOException {
-    for (Path child : children(tenantDirectory)) {
+    for (Path child : FileLinks.children(tenantDirectory)) {
       if (child.getFileName().toString().endsWith(PartitionFiles.REWRITTEN_SUFFIX)) {
         PartitionFiles.finishReplacing(child);
       }
     }
     List<Path> dropped =
-        children(tenantDirectory).stream()
+        FileLinks.children(tenantDirectory).stream()
             .filter(child -> child.getFileName().toString().endsWith(PartitionFiles.DROPPED_SUFFIX))
             .toList();
     if (!dropped.isEmpty()) {

@@ -41,12 +41,11 @@ public final class PendingSummaries<T> {
 
   private final Map<Key, Entry<T>> summaries = new ConcurrentHashMap<>();
 
-  /** Computes and keeps the summary of a page, unless too many are pending. */
-  public void add(NewPage page, Supplier<T> summarizer) {
-    add(page, summarizer, _ -> 0);
-  }
-
-  /** As {@link #add(NewPage, Supplier)}, for a summary that can need further memory. */
+  /**
+   * Computes and keeps the summary of a page, unless too many are pending.
+   *
+   * @param furtherBytes the further memory that the summary can need
+   */
   public void add(NewPage page, Supplier<T> summarizer, ToLongFunction<T> furtherBytes) {
     if (usedShare() < 1) {
       T summary = summarizer.get();

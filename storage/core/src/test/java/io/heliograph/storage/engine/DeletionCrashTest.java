@@ -2,11 +2,11 @@ package io.heliograph.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.engine.deletion.DeletedRows;
-import io.heliograph.storage.partition.PartitionDirectories;
 import io.heliograph.storage.partition.format.PartitionId;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
@@ -90,7 +90,7 @@ class DeletionCrashTest {
     assertThat(requested).hasSize(4).allMatch(RequestedDeletion::isAcknowledged);
     assertThat(requested).allMatch(deletion -> deletion.outcome().join().count() > 0);
     check(whole, "not stopped");
-    assertThat(PartitionDirectories.children(whole.path("/store/" + TENANT)))
+    assertThat(FileLinks.children(whole.path("/store/" + TENANT)))
         .as("old partitions are deleted")
         .allMatch(child -> PartitionId.ofDirectoryName(child.getFileName().toString()).isPresent());
     for (int round = 0;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.encoding.Bytes;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
@@ -105,7 +106,7 @@ class LivePartitionTest {
   @Test
   void lost_index_is_quarantined() throws IOException {
     TestPartitions.live(parent, 3).close();
-    for (Path file : PartitionDirectories.children(directory.resolve("index"))) {
+    for (Path file : FileLinks.children(directory.resolve("index"))) {
       if (file.getFileName().toString().startsWith("segments_")) {
         Files.delete(file);
       }
@@ -118,7 +119,7 @@ class LivePartitionTest {
   @ValueSource(ints = {0, 13})
   void flipped_bit_in_the_header_of_the_index_is_quarantined(int offset) throws IOException {
     TestPartitions.live(parent, 3).close();
-    for (Path file : PartitionDirectories.children(directory.resolve("index"))) {
+    for (Path file : FileLinks.children(directory.resolve("index"))) {
       if (file.getFileName().toString().startsWith("segments_")) {
         byte[] content = Files.readAllBytes(file);
         content[offset] ^= 1;

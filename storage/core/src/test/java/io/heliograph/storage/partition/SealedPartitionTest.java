@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.partition.format.PartitionManifest;
@@ -120,9 +121,9 @@ class SealedPartitionTest {
   }
 
   private List<Path> allFiles() throws IOException {
-    List<Path> all = new ArrayList<>(PartitionDirectories.children(directory));
+    List<Path> all = new ArrayList<>(FileLinks.children(directory));
     all.removeIf(Files::isDirectory);
-    all.addAll(PartitionDirectories.children(directory.resolve("index")));
+    all.addAll(FileLinks.children(directory.resolve("index")));
     return all;
   }
 

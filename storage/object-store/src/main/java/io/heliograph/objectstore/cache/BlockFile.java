@@ -1,5 +1,6 @@
 package io.heliograph.objectstore.cache;
 
+import io.heliograph.base.encoding.Checksum;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.zip.CRC32C;
 
 /**
  * The bytes of an extent in a file that is never fsynced. Checksums are kept on the heap, so that
@@ -72,8 +72,6 @@ final class BlockFile {
   }
 
   private static int checksum(byte[] bytes, int from) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, from, Math.min(CHECKED_BYTES, bytes.length - from));
-    return (int) crc.getValue();
+    return Checksum.of(bytes, from, Math.min(CHECKED_BYTES, bytes.length - from));
   }
 }

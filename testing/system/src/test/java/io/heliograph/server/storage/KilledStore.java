@@ -1,12 +1,12 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
-import io.heliograph.storage.partition.PartitionDirectories;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionId;
 import io.heliograph.storage.partition.format.PartitionManifest;
@@ -129,7 +129,7 @@ final class KilledStore {
     List<Partition> partitions = new ArrayList<>();
     try {
       for (String tenant : SmallStorage.TENANTS) {
-        for (Path child : PartitionDirectories.children(disk.path("/store/" + tenant))) {
+        for (Path child : FileLinks.children(disk.path("/store/" + tenant))) {
           if (PartitionId.ofDirectoryName(child.getFileName().toString()).isPresent()) {
             partitions.add(partition(child));
           }

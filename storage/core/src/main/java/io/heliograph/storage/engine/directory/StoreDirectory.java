@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.inventory.Entry;
 import io.heliograph.base.inventory.Inventory;
@@ -201,7 +202,7 @@ public final class StoreDirectory {
     String tenant = TenantDirectory.tenant(tenantDirectory);
     for (Lane lane : Lane.in(tenantDirectory)) {
       Path directory = lane.directory(tenantDirectory);
-      for (Path child : PartitionDirectories.children(directory)) {
+      for (Path child : FileLinks.children(directory)) {
         String name = child.getFileName().toString();
         PartitionId.ofDirectoryName(name).ifPresent(id -> PartitionVersions.check(child, id));
         int floor = StripeFloor.logPartition(name);
@@ -217,7 +218,7 @@ public final class StoreDirectory {
     for (Lane lane : Lane.in(tenantDirectory)) {
       Path directory = lane.directory(tenantDirectory);
       PartitionDirectories.recover(directory);
-      for (Path child : PartitionDirectories.children(directory)) {
+      for (Path child : FileLinks.children(directory)) {
         Optional<PartitionId> id = PartitionId.ofDirectoryName(child.getFileName().toString());
         if (withheld.contains(child)) {
           continue;

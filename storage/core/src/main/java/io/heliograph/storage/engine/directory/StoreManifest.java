@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The file that records a store's log position and its consumer's notes. See
@@ -88,7 +88,7 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
     }
     lanes.encode(out);
     out.byteString(notes);
-    out.u32(checksum(out.array(), out.length()));
+    out.u32(Checksum.of(out.array(), 0, out.length()));
     Path file = directory.resolve(NAME);
     try {
       DurableFiles.writeAtomically(file, ByteBuffer.wrap(out.array(), 0, out.length()));
@@ -112,7 +112,7 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
     int end = content.length - CHECKSUM_LENGTH;
     if (end < HEADER_LENGTH
         || new ByteInput(content).u32() != MAGIC
-        || new ByteInput(content, end).u32() != checksum(content, end)) {
+        || new ByteInput(content, end).u32() != Checksum.of(content, 0, end)) {
       throw new CorruptFileException(file, 0, "invalid store manifest");
     }
     ByteInput in = new ByteInput(content, HEADER_LENGTH, end - HEADER_LENGTH);
@@ -127,12 +127,6 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
     } catch (CorruptBytesException | IllegalArgumentException e) {
       throw new CorruptFileException(file, 0, e);
     }
-  }
-
-  private static int checksum(byte[] content, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(content, 0, length);
-    return (int) crc.getValue();
   }
 
   /** Quarantines a corrupt manifest by renaming it, so that an operator can inspect it. */

@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine.directory;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.lane.Lane;
@@ -58,7 +59,7 @@ public final class StoreVerifier {
   }
 
   private void verifyLane(Path lane) throws IOException {
-    for (Path child : PartitionDirectories.children(lane)) {
+    for (Path child : FileLinks.children(lane)) {
       String name = child.getFileName().toString();
       int floor = StripeFloor.logPartition(name);
       if (PartitionId.ofDirectoryName(name).isPresent()) {

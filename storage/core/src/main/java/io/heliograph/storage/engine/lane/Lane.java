@@ -3,8 +3,8 @@ package io.heliograph.storage.engine.lane;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Strings;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.log.LaneRule;
-import io.heliograph.storage.partition.PartitionDirectories;
 import io.heliograph.storage.partition.format.PartitionManifest;
 import io.heliograph.storage.partition.format.Thinned;
 import java.io.IOException;
@@ -89,7 +89,7 @@ public record Lane(int index, int count) implements Comparable<Lane> {
   /** The lanes that may have partitions of a tenant; {@link #ONLY} is always among them. */
   public static List<Lane> in(Path tenantDirectory) throws IOException {
     List<Lane> lanes = new ArrayList<>(List.of(ONLY));
-    for (Path child : PartitionDirectories.children(tenantDirectory)) {
+    for (Path child : FileLinks.children(tenantDirectory)) {
       named(child).ifPresent(lanes::add);
     }
     return lanes;
