@@ -81,6 +81,13 @@ public record ParsedException(
             null);
   }
 
+  public ParsedException withMessage(String text) {
+    Earlier reading =
+        earlier == null ? null : new Earlier(earlier.type, text, earlier.words, earlier.stackHash);
+    return new ParsedException(
+        type, text, wrapperType, words, customKey, stackHash, former, reading);
+  }
+
   public ParsedException withCustomKey(String key) {
     return key.isBlank()
         ? this

@@ -5,10 +5,8 @@ import static io.heliograph.storage.rollup.SliceDeletion.MESSAGE_FIELDS;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
 import io.heliograph.analysis.errors.fingerprint.ParsedException;
-import io.heliograph.analysis.errors.fingerprint.ParsedException.Earlier;
 import io.heliograph.analysis.errors.scan.VariantRollup.Variants;
 import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.base.encoding.Bytes;
@@ -22,20 +20,25 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a deletion to a slice of thinned exceptions. Variants and recordings refer to each other,
- * so the edit of each reads the other kind. Confined to one thread.
+ * so the edit of each reads the other kind.
+ *
+ * <p>A variant whose type or constant words have a deleted text is removed whole. Its recordings
+ * have no text, and then count in the group "(deleted)". A variant that only loses recordings keeps
+ * its group and its other counts, but not its example message, which may be a deleted one.
+ *
+ * <p>Confined to one thread.
  */
 record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
 
@@ -45,6 +48,10 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
   private static final Pattern LINE =
       Pattern.compile(
           "(?m)^((?:[ \\t]*+(?:Caused by: |Suppressed: |---> )?+[\\w.$\\\\]++: )?+).++$");
+
+  /** Counts the recordings of the variants that a deletion has removed because of their text. */
+  private static final ParsedException REMOVED =
+      Fingerprinter.SHARED.ofAttributes(MASK, MASK, Bytes.EMPTY);
 
   /** Returns whether the recordings have changed. */
   boolean fromRecordings(Map<Long, VariantSample> samples, Map<Long, VariantSample> ofRows) {
@@ -74,21 +81,30 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
         deletion.hourOf(new RecordingRollup(store));
     Map<Long, VariantSample> deletedSamples =
         byStoredId(samples.deleted().byId(), ExceptionDeletion::sum);
-    Map<Long, Variant> deletedVariants = byStoredId(deleted.byId(), Variant::plus);
+    Set<Long> deletedVariants = byStoredId(deleted.byId(), Variant::plus).keySet();
     Variants before = new Variants(Map.copyOf(summary.byId()), Map.copyOf(summary.stacks()));
     summary.byId().clear();
     before
         .byId()
         .forEach((id, variant) -> {
-          Optional<Variant> after =
-              edit(
-                  variant,
-                  samples.stored().byId().get(id),
-                  deletedSamples.get(id),
-                  deletedVariants.get(id));
-          after.ifPresent(left -> summary.byId().merge(newId(id, variant), left, Variant::plus));
+          VariantSample stored = samples.stored().byId().get(id);
+          VariantSample left =
+              stored == null ? null : remaining(variant, stored, deletedSamples.get(id));
+          boolean isKept =
+              left == null ? !during(variant).removes(entry(variant)) : mayHaveRecordings(left);
           boolean isAffected =
-              deletedVariants.containsKey(id) || !after.equals(Optional.of(variant));
+              !isKept
+                  || deletedVariants.contains(id)
+                  || (stored != null
+                      && left != null
+                      && left.recordings().size() < stored.recordings().size())
+                  || findsInMessage(variant)
+                  || findsInIdentity(variant);
+          if (isKept) {
+            summary
+                .byId()
+                .merge(newId(id, variant), isAffected ? edited(variant) : variant, Variant::plus);
+          }
           summary
               .stacks()
               .computeIfPresent(
@@ -98,6 +114,7 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
                           ? withoutMessages(stack, line -> finds(variant, line))
                           : stack);
         });
+    summary.stacks().putIfAbsent(REMOVED.stackHash(), Bytes.EMPTY);
     summary
         .stacks()
         .keySet()
@@ -114,19 +131,14 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
     deleted.forEach((id, value) -> {
       Variant variant = hour.deleted().byId().get(id);
 
-      found.merge(
-          variant == null || hour.stored().byId().containsKey(id)
-              ? id
-              : frozenId(id, variant, hour.stored()),
-          value,
-          sum);
+      found.merge(variant == null ? id : frozenId(id, variant, hour.stored()), value, sum);
     });
     return found;
   }
 
   /**
-   * A frozen rollup can have only the earlier reading of an exception, and can have the variants of
-   * all namesakes under one ID.
+   * An earlier deletion can have removed the variant. A frozen rollup can also have only the
+   * earlier reading of an exception, and the variants of all namesakes under one ID.
    */
   private static long frozenId(long id, Variant variant, Variants stored) {
     ParsedException exception = variant.exception();
@@ -135,50 +147,17 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
         exception.earlier() == null
             ? id
             : ByteHash.hash(exception.asEarlier().hash(), variant.origin().hash()) ^ namespace;
-    return stored.byId().containsKey(own) ? own : own ^ namespace;
+    return LongStream.of(id, own, own ^ namespace)
+        .flatMap(one -> LongStream.of(one, removedId(one)))
+        .filter(stored.byId()::containsKey)
+        .findFirst()
+        .orElse(id);
   }
 
   private static VariantSample sum(VariantSample one, VariantSample other) {
     VariantSample sum = new VariantSample();
     List.of(one, other).forEach(sum::add);
     return sum;
-  }
-
-  /** Returns empty if no recording of the variant remains. */
-  private Optional<Variant> edit(
-      Variant variant,
-      @Nullable VariantSample stored,
-      @Nullable VariantSample deletedSample,
-      @Nullable Variant deleted) {
-    boolean isLastDeleted = deleted != null && deleted.lastUnixNanos() == variant.lastUnixNanos();
-    if (stored != null) {
-      VariantSample left = remaining(variant, stored, deletedSample);
-      if (!mayHaveRecordings(left)) {
-        return Optional.empty();
-      }
-      // The stored message is that of the last recording. It stays if a remaining one has it too.
-      Set<Long> lastContents =
-          contents(
-              stored.recordings().stream()
-                  .filter(one -> one.unixNanos() == variant.lastUnixNanos()));
-      isLastDeleted =
-          lastContents.isEmpty()
-              ? isLastDeleted
-              : !contents(left.recordings().stream()).containsAll(lastContents);
-    }
-    return during(variant).removes(entry(variant))
-        ? Optional.empty()
-        : Optional.of(
-            new Variant(
-                variant.origin(),
-                masked(variant, isLastDeleted),
-                variant.firstUnixNanos(),
-                variant.lastUnixNanos(),
-                variant.lagNanos()));
-  }
-
-  private static Set<Long> contents(Stream<Recording> recordings) {
-    return recordings.map(recording -> recording.key().content()).collect(Collectors.toSet());
   }
 
   private static boolean mayHaveRecordings(VariantSample sample) {
@@ -215,34 +194,45 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
     return left;
   }
 
-  /** A variant whose identity is masked must not absorb the unmasked one of another hour. */
   private long newId(long id, Variant variant) {
-    long hash = masked(variant, false).hash();
-    return hash == variant.exception().hash() ? id : ByteHash.hash(hash, id);
+    return findsInIdentity(variant) ? removedId(id) : id;
   }
 
-  private ParsedException masked(Variant variant, boolean isMessageDeleted) {
-    ParsedException old = variant.exception();
-    UnaryOperator<String> masked = text -> finds(variant, text) ? MASK : text;
-    boolean isMasked = isMessageDeleted || finds(variant, old.type() + ": " + old.message());
-    Earlier earlier = old.earlier();
-    Fingerprint former = old.former();
-    return new ParsedException(
-        masked.apply(old.type()),
-        isMasked ? MASK : masked.apply(old.message()),
-        masked.apply(old.wrapperType()),
-        masked.apply(old.words()),
-        masked.apply(old.customKey()),
-        old.stackHash(),
-        Fingerprint.former(
-            former.id(), masked.apply(former.type()), former.frames(), former.isThrowSite()),
-        earlier == null
-            ? null
-            : new Earlier(
-                masked.apply(earlier.type()),
-                isMasked ? MASK : masked.apply(earlier.message()),
-                masked.apply(earlier.words()),
-                earlier.stackHash()));
+  /** A removed variant must not absorb the original one of another hour. */
+  private static long removedId(long id) {
+    return ByteHash.hash(REMOVED.hash(), id);
+  }
+
+  private Variant edited(Variant variant) {
+    return new Variant(
+        variant.origin(),
+        findsInIdentity(variant) ? REMOVED : variant.exception().withMessage(MASK),
+        variant.firstUnixNanos(),
+        variant.lastUnixNanos(),
+        variant.lagNanos());
+  }
+
+  private boolean findsInIdentity(Variant variant) {
+    return !variant.exception().equals(REMOVED)
+        && readings(variant)
+            .flatMap(one ->
+                Stream.of(
+                    one.type(),
+                    one.wrapperType(),
+                    one.words(),
+                    one.customKey(),
+                    one.former().type()))
+            .anyMatch(text -> finds(variant, text));
+  }
+
+  private boolean findsInMessage(Variant variant) {
+    return readings(variant)
+        .flatMap(one -> Stream.of(one.message(), one.type() + ": " + one.message()))
+        .anyMatch(text -> finds(variant, text));
+  }
+
+  private static Stream<ParsedException> readings(Variant variant) {
+    return Stream.of(variant.exception(), variant.exception().asEarlier());
   }
 
   private boolean finds(Variant variant, String text) {

@@ -205,11 +205,11 @@ final class ExceptionDeletionTest {
   }
 
   @Test
-  void keptSpan_isSubtracted_andTheMessageOfALaterRecordingStays() {
+  void keptSpan_isSubtracted_andItsVariantLosesOnlyItsMessage() {
     assertThat(delete(OF_USER, TimeRange.ALL, FIRST)).containsExactly("variants", "recordings");
 
     assertThat(times()).containsExactlyInAnyOrder(30L, 40L);
-    assertThat(messages()).containsExactlyInAnyOrder(LAST.message, IN_CART.message);
+    assertThat(messages()).containsExactlyInAnyOrder(MASK, IN_CART.message);
     assertThat(stacks()).containsExactlyInAnyOrder(maskedStack(FIRST), IN_CART.stack());
   }
 
@@ -221,24 +221,11 @@ final class ExceptionDeletionTest {
   }
 
   @Test
-  void messageOfTheLastRecording_staysIfARemainingOneHasItToo() {
-    slice = Slice.of(new Thrown("shop", "", LAST.message, 0, 10), LAST);
-
-    delete(OF_USER, TimeRange.ALL, LAST);
-
-    assertThat(times()).containsExactly(10L);
-    assertThat(messages()).containsExactly(LAST.message);
-  }
-
-  @Test
-  void sampledVariant_staysWithoutRecordings_andLosesTheMessageOnlyWithItsLastSpan() {
+  void sampledVariant_staysWithoutRecordings() {
     slice = Slice.of(FIRST, LAST);
     slice.samples.byId().values().forEach(sample -> sample.raiseLevels(60, 3));
 
-    delete(OF_USER, TimeRange.ALL, FIRST);
-    assertThat(messages()).containsExactly(LAST.message);
-
-    delete(OF_USER, TimeRange.ALL, LAST);
+    delete(OF_USER, TimeRange.ALL, FIRST, LAST);
     assertThat(messages()).containsExactly(MASK);
     assertThat(slice.samples.byId().values())
         .map(VariantSample::level, VariantSample::requiredLevel)
@@ -250,19 +237,25 @@ final class ExceptionDeletionTest {
   }
 
   @Test
-  void deletedValue_isMaskedInEveryText_andTheCountStays() {
+  void variantWithADeletedValue_isRemovedWhole_andItsRecordingsStillCount() {
     Thrown leak = new Thrown("shop", "", "password swordfish is wrong", 1, 20);
-    slice = Slice.of(leak);
+    Thrown again = new Thrown("shop", "", leak.message, 2, 40);
+    slice = Slice.of(leak, again);
 
     assertThat(delete(attribute("password", "swordfish"), TimeRange.ALL))
         .containsExactly("variants", "recordings");
 
-    assertThat(slice.variants.byId().toString()).contains(TYPE).doesNotContain("swordfish");
+    assertThat(slice.variants.byId().toString()).doesNotContain(TYPE, "swordfish");
     assertThat(slice.variants.byId())
         .as("another hour may have the text")
         .doesNotContainKey(leak.id());
-    assertThat(stacks()).containsExactly(maskedStack(leak));
-    assertThat(times()).containsExactly(20L);
+    assertThat(messages()).containsExactly(MASK);
+    assertThat(stacks()).containsExactly("");
+    assertThat(times()).containsExactlyInAnyOrder(20L, 40L);
+
+    assertThat(delete(attribute("password", "swordfish"), TimeRange.ALL)).isEmpty();
+    delete(OF_USER, TimeRange.ALL, leak);
+    assertThat(times()).as("a later deletion still subtracts").containsExactly(40L);
   }
 
   @Test
