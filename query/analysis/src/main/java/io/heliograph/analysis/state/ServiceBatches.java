@@ -49,6 +49,10 @@ final class ServiceBatches {
     int size = Math.min(sizeMax, names.size());
     int start = 0;
     do {
+      if (start > 0) {
+        // Judging takes time even when the reads have stopped: a minute for 15,000 services.
+        budget.checkTimeToFinish();
+      }
       try {
         results.addAll(reader.apply(batch(names, start, size, selected.isRest())));
         start += size;

@@ -20,6 +20,7 @@ import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.testkit.Rounds;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
@@ -27,6 +28,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +46,7 @@ class ManyOperationsTest {
   private static final long MINUTE = WorkSteps.MINUTE;
   private static final int MINUTES = 28 * 60;
   private static final long NOW = Telemetry.START_UNIX_NANOS + MINUTES * MINUTE;
-  private static final int SERVICES = Rounds.of(14, 400);
+  private static final int SERVICES = Rounds.of(22, 400);
   private static final long MEMORY_BYTES = (93L << 20) * SERVICES / 400;
 
   private ShardedFixture cluster;
@@ -100,6 +103,10 @@ class ManyOperationsTest {
   }
 
   private WorkStates.Abnormal check(long memoryBytes) {
+    return check(memoryBytes, () -> 0);
+  }
+
+  private WorkStates.Abnormal check(long memoryBytes, LongSupplier nanoTime) {
     QueryFixture front = cluster.front();
     WorkStates states =
         new WorkStates(
@@ -109,7 +116,7 @@ class ManyOperationsTest {
             front.server.detection,
             new WorkHistories());
     try (SearchBudget budget =
-        new SearchBudget(limits(memoryBytes), new MemoryBudget(memoryBytes), () -> 0)) {
+        new SearchBudget(limits(memoryBytes), new MemoryBudget(memoryBytes), nanoTime)) {
       WorkStates.Abnormal found =
           states.abnormal(new Call(TenantScope.all(QueryFixture.TENANT), budget), NOW);
       assertThat(budget.exceeded()).isEmpty();
@@ -150,5 +157,9 @@ class ManyOperationsTest {
         .containsExactlyInAnyOrderElementsOf(check(Long.MAX_VALUE).states());
     assertThat(list(MEMORY_BYTES)).hasSize(SERVICES).isEqualTo(list(Long.MAX_VALUE));
     assertThatThrownBy(() -> check(10_000)).isInstanceOf(CapacityExceededException.class);
+    AtomicLong clock = new AtomicLong();
+    assertThatThrownBy(() -> check(MEMORY_BYTES, () -> clock.addAndGet(60 * MINUTE)))
+        .as("no batch begins after the time limit")
+        .isInstanceOf(SearchBudgetExceededException.class);
   }
 }
