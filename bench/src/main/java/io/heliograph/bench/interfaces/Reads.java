@@ -87,7 +87,7 @@ record Reads(
             .build();
     return List.of(
         Read.ofMessages(
-            () -> List.of(client.queryMetrics(request)),
+            () -> List.of(client.metricService().query(request)),
             response ->
                 response.getSeriesList().stream().mapToLong(one -> one.getValuesCount()).sum()),
         Read.ofText("native HTTP", post("MetricService/Query", request), NATIVE_SAMPLE),

@@ -50,11 +50,13 @@ public final class Documents {
   static void put(HeliographClient client, String kind, String name, String json) {
     try {
       var _ =
-          client.putDocument(
-              PutDocumentRequest.newBuilder()
-                  .setKey(DocumentKey.newBuilder().setKind(kind).setName(name))
-                  .setJson(json)
-                  .build());
+          client
+              .documentService()
+              .putDocument(
+                  PutDocumentRequest.newBuilder()
+                      .setKey(DocumentKey.newBuilder().setKind(kind).setName(name))
+                      .setJson(json)
+                      .build());
     } catch (StatusRuntimeException e) {
       // A version conflict: the document exists.
       if (e.getStatus().getCode() != Status.Code.ABORTED) {

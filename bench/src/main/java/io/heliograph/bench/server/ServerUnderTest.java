@@ -192,14 +192,20 @@ public final class ServerUnderTest implements AutoCloseable {
     try (HeliographClient strong = strongClient()) {
       switch (signal) {
         case TRACES -> {
-          var _ = strong.services(ListServicesRequest.newBuilder().setRange(NO_DATA).build());
+          var _ =
+              strong
+                  .traceService()
+                  .listServices(ListServicesRequest.newBuilder().setRange(NO_DATA).build());
         }
         case LOGS ->
             strong
                 .searchLogs(SearchLogsRequest.newBuilder().setLimit(1).build())
                 .forEachRemaining(part -> {});
         case METRICS -> {
-          var _ = strong.listMetrics(ListMetricsRequest.newBuilder().setLimit(1).build());
+          var _ =
+              strong
+                  .metricService()
+                  .listMetrics(ListMetricsRequest.newBuilder().setLimit(1).build());
         }
       }
     }

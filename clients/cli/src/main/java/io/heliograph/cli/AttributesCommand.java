@@ -69,17 +69,19 @@ final class AttributesCommand extends ServerCommand {
   private List<AttributeKey> keys(HeliographClient client, TimeRange times) {
     return isOfLogs
         ? client
-            .logFields(ListLogFieldsRequest.newBuilder().setRange(times).build())
+            .logService()
+            .listLogFields(ListLogFieldsRequest.newBuilder().setRange(times).build())
             .getFieldsList()
         : client
-            .attributeKeys(ListAttributeKeysRequest.newBuilder().setRange(times).build())
+            .traceService()
+            .listAttributeKeys(ListAttributeKeysRequest.newBuilder().setRange(times).build())
             .getKeysList();
   }
 
   private List<AttributeValue> logValues(HeliographClient client) {
     GetLogFacetsRequest.Builder request =
         GetLogFacetsRequest.newBuilder().setRange(range.range()).setLimit(limit).addFields(key);
-    return client.logFacets(request.build()).getFacetsList().stream()
+    return client.logService().getLogFacets(request.build()).getFacetsList().stream()
         .flatMap(facet -> facet.getValuesList().stream())
         .toList();
   }
@@ -89,7 +91,8 @@ final class AttributesCommand extends ServerCommand {
         ListAttributeValuesRequest.newBuilder().setRange(range.range()).setLimit(limit);
     boolean isField = List.of("service", "name", "kind", "status").contains(key);
     return client
-        .attributeValues((isField ? request.setIntrinsic(key) : request.setKey(key)).build())
+        .traceService()
+        .listAttributeValues((isField ? request.setIntrinsic(key) : request.setKey(key)).build())
         .getValuesList();
   }
 

@@ -101,7 +101,8 @@ final class CalendarCommand extends ServerCommand {
     try (HeliographClient client = server.connect(author.name())) {
       TenantCalendar calendar = client.calendar();
       if (action != null) {
-        SetCalendarResponse changed = client.setCalendar(request(action, calendar));
+        SetCalendarResponse changed =
+            client.detectionService().setCalendar(request(action, calendar));
         changed.getWarningsList().forEach(output.notices()::print);
         calendar = changed.getCalendar();
       }

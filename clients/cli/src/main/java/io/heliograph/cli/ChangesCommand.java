@@ -81,7 +81,7 @@ final class ChangesCommand extends ServerCommand {
       if (showsOnlyCause) {
         return rootCause(client, bounded);
       }
-      GetChangesResponse changes = client.changes(request(bounded));
+      GetChangesResponse changes = client.correlationService().getChanges(request(bounded));
       output.print(List.of(changes), page -> ChangesView.print(changes, page));
       output.link(Link.to("services").during(bounded));
       return ExitStatus.found(ChangesView.isFound(changes));
@@ -94,7 +94,8 @@ final class ChangesCommand extends ServerCommand {
     }
     RootCause cause =
         client
-            .rootCause(
+            .correlationService()
+            .findRootCause(
                 FindRootCauseRequest.newBuilder().setService(service).setRange(bounded).build())
             .getRootCause();
     output.print(List.of(cause), page -> RootCauseView.print(cause, page));

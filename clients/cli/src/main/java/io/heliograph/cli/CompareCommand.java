@@ -59,7 +59,7 @@ final class CompareCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      CompareTracesResponse response = client.compareTraces(request());
+      CompareTracesResponse response = client.traceService().compareTraces(request());
       if (response.getTraceCount() == 0) {
         output
             .notices()

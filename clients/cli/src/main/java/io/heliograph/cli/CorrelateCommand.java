@@ -85,17 +85,21 @@ final class CorrelateCommand extends ServerCommand {
 
   private void logRecord(HeliographClient client) {
     CorrelateLogRecordResponse response =
-        client.correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(subject).build());
+        client
+            .correlationService()
+            .correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(subject).build());
     output.print(List.of(response), page -> CorrelationViews.print(response, page));
   }
 
   private void series(HeliographClient client) {
     CorrelateSeriesResponse response =
-        client.correlateSeries(
-            CorrelateSeriesRequest.newBuilder()
-                .setSelector(subject)
-                .setRange(range.boundedRange(DEFAULT_RANGE))
-                .build());
+        client
+            .correlationService()
+            .correlateSeries(
+                CorrelateSeriesRequest.newBuilder()
+                    .setSelector(subject)
+                    .setRange(range.boundedRange(DEFAULT_RANGE))
+                    .build());
     output.print(List.of(response), page -> CorrelationViews.print(response, page));
   }
 }

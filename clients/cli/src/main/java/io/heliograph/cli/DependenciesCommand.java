@@ -73,12 +73,14 @@ final class DependenciesCommand extends ServerCommand {
 
   private int list(HeliographClient client, TimeRange times) {
     ListDependenciesResponse response =
-        client.dependencies(
-            ListDependenciesRequest.newBuilder()
-                .setRange(times)
-                .setEnvironment(deployment)
-                .setLimit(limit.forRanking(DependencyViews.LIMIT_MAX))
-                .build());
+        client
+            .dependencyService()
+            .listDependencies(
+                ListDependenciesRequest.newBuilder()
+                    .setRange(times)
+                    .setEnvironment(deployment)
+                    .setLimit(limit.forRanking(DependencyViews.LIMIT_MAX))
+                    .build());
     output.printList(
         response.getDependenciesList(),
         response.getTotal(),

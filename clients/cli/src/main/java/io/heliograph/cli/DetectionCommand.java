@@ -101,8 +101,13 @@ final class DetectionCommand extends ServerCommand {
 
   private int change(HeliographClient client, Change chosen) {
     ChangeModelResponse changed =
-        client.changeModel(
-            ChangeModelRequest.newBuilder().setAction(chosen.action).setSettings(settings).build());
+        client
+            .detectionService()
+            .changeModel(
+                ChangeModelRequest.newBuilder()
+                    .setAction(chosen.action)
+                    .setSettings(settings)
+                    .build());
     output.print(List.of(changed), page -> DetectionView.print(changed, page));
     return ExitStatus.FOUND;
   }

@@ -241,7 +241,7 @@ final class ErrorsCommand extends ServerCommand {
             .setLimit(limit.forRanking(ErrorGroupView.LIMIT_MAX))
             .setChangesFirst(!output.isJson())
             .build();
-    ListErrorGroupsResponse found = client.errorGroups(request);
+    ListErrorGroupsResponse found = client.errorService().listErrorGroups(request);
     output.printList(
         found.getGroupsList(), found.getTotal(), page -> ErrorGroupView.list(found, page));
     return output.found(
@@ -250,14 +250,16 @@ final class ErrorsCommand extends ServerCommand {
 
   private int show(HeliographClient client) {
     GetErrorGroupResponse found =
-        client.errorGroup(
-            GetErrorGroupRequest.newBuilder()
-                .setId(id)
-                .setRange(range.range())
-                .setService(service)
-                .setEnvironment(deploymentEnvironment)
-                .setSteps(ErrorGroupView.TREND_STEPS)
-                .build());
+        client
+            .errorService()
+            .getErrorGroup(
+                GetErrorGroupRequest.newBuilder()
+                    .setId(id)
+                    .setRange(range.range())
+                    .setService(service)
+                    .setEnvironment(deploymentEnvironment)
+                    .setSteps(ErrorGroupView.TREND_STEPS)
+                    .build());
     output.print(List.of(found), page -> ErrorGroupView.print(found, page));
     output.link(Link.to("errors", found.getGroup().getId()).during(found.getRange()));
     return ExitStatus.FOUND;
@@ -265,12 +267,14 @@ final class ErrorsCommand extends ServerCommand {
 
   private int update(HeliographClient client, Change chosen) {
     UpdateErrorGroupResponse updated =
-        client.updateErrorGroup(
-            UpdateErrorGroupRequest.newBuilder()
-                .setId(id)
-                .setStatus(chosen.status)
-                .setInNextVersion(chosen == Change.RESOLVED_IN_NEXT_VERSION)
-                .build());
+        client
+            .errorService()
+            .updateErrorGroup(
+                UpdateErrorGroupRequest.newBuilder()
+                    .setId(id)
+                    .setStatus(chosen.status)
+                    .setInNextVersion(chosen == Change.RESOLVED_IN_NEXT_VERSION)
+                    .build());
     output.print(
         List.of(updated),
         page -> page.line("the group is " + ErrorGroupView.name(updated.getState().getStatus())));
@@ -279,8 +283,10 @@ final class ErrorsCommand extends ServerCommand {
 
   private int merge(HeliographClient client) {
     MergeErrorGroupsResponse group =
-        client.mergeErrorGroups(
-            MergeErrorGroupsRequest.newBuilder().setId(id).addAllMemberIds(merged).build());
+        client
+            .errorService()
+            .mergeErrorGroups(
+                MergeErrorGroupsRequest.newBuilder().setId(id).addAllMemberIds(merged).build());
     output.print(
         List.of(group),
         page ->
@@ -292,8 +298,10 @@ final class ErrorsCommand extends ServerCommand {
 
   private int unmerge(HeliographClient client) {
     UnmergeErrorGroupsResponse response =
-        client.unmergeErrorGroups(
-            UnmergeErrorGroupsRequest.newBuilder().addAllMemberIds(unmerged).build());
+        client
+            .errorService()
+            .unmergeErrorGroups(
+                UnmergeErrorGroupsRequest.newBuilder().addAllMemberIds(unmerged).build());
     output.print(List.of(response), page -> page.line("unmerged " + String.join(", ", unmerged)));
     return ExitStatus.FOUND;
   }
@@ -301,8 +309,11 @@ final class ErrorsCommand extends ServerCommand {
   private int grouping(HeliographClient client) {
     ErrorGrouping grouping =
         packages == null
-            ? client.errorGrouping(GetErrorGroupingRequest.getDefaultInstance()).getGrouping()
-            : client.updateErrorGrouping(groupingRequest(packages)).getGrouping();
+            ? client
+                .errorService()
+                .getErrorGrouping(GetErrorGroupingRequest.getDefaultInstance())
+                .getGrouping()
+            : client.errorService().updateErrorGrouping(groupingRequest(packages)).getGrouping();
     output.print(List.of(grouping), page -> ErrorGroupView.print(grouping, page));
     return ExitStatus.FOUND;
   }
@@ -316,13 +327,15 @@ final class ErrorsCommand extends ServerCommand {
 
   private int setNotifications(HeliographClient client, Events chosen) {
     UpdateErrorNotificationsResponse updated =
-        client.updateErrorNotifications(
-            UpdateErrorNotificationsRequest.newBuilder()
-                .setNotifications(
-                    ErrorNotifications.newBuilder()
-                        .setOnNew(chosen == Events.NEW || chosen == Events.ALL)
-                        .setOnRegression(chosen == Events.REGRESSION || chosen == Events.ALL))
-                .build());
+        client
+            .errorService()
+            .updateErrorNotifications(
+                UpdateErrorNotificationsRequest.newBuilder()
+                    .setNotifications(
+                        ErrorNotifications.newBuilder()
+                            .setOnNew(chosen == Events.NEW || chosen == Events.ALL)
+                            .setOnRegression(chosen == Events.REGRESSION || chosen == Events.ALL))
+                    .build());
     ErrorNotifications settings = updated.getNotifications();
     output.print(
         List.of(updated),

@@ -75,7 +75,7 @@ final class ExplainCommand extends ServerCommand {
       request.getSpansBuilder().setLikeOperations(true);
     }
     try (HeliographClient client = server.connect()) {
-      ExplainResponse response = client.explain(request.build());
+      ExplainResponse response = client.correlationService().explain(request.build());
       output.print(
           List.of(response), page -> ExplanationView.print(response, request.hasSpans(), page));
       return ExitStatus.found(response.getAttributesCount() > 0);

@@ -81,7 +81,7 @@ final class HostsCommand extends ServerCommand {
             .setEnvironment(deployment)
             .setLimit(limit.forRanking(HostTables.LIMIT_MAX))
             .build();
-    ListHostsResponse response = client.hosts(request);
+    ListHostsResponse response = client.hostService().listHosts(request);
     output.printList(
         response.getHostsList(),
         response.getTotalCount(),
@@ -94,15 +94,17 @@ final class HostsCommand extends ServerCommand {
   private int show(HeliographClient client, String qualifiedName) {
     int slash = qualifiedName.indexOf('/');
     GetHostResponse response =
-        client.host(
-            GetHostRequest.newBuilder()
-                .setName(qualifiedName.substring(slash + 1))
-                .setNamespace(slash < 0 ? podNamespace : qualifiedName.substring(0, slash))
-                .setCluster(cluster)
-                .setPod(listsPods || slash >= 0)
-                .setRange(range.range())
-                .setEnvironment(deployment)
-                .build());
+        client
+            .hostService()
+            .getHost(
+                GetHostRequest.newBuilder()
+                    .setName(qualifiedName.substring(slash + 1))
+                    .setNamespace(slash < 0 ? podNamespace : qualifiedName.substring(0, slash))
+                    .setCluster(cluster)
+                    .setPod(listsPods || slash >= 0)
+                    .setRange(range.range())
+                    .setEnvironment(deployment)
+                    .build());
     output.print(List.of(response), page -> HostTables.details(response, page));
     Host host = response.getHost();
     output.link(

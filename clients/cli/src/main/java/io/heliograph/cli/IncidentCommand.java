@@ -125,31 +125,42 @@ final class IncidentCommand extends ServerCommand {
   private void record(HeliographClient client) {
     if (acknowledge != null) {
       var _ =
-          client.acknowledgeIncident(
-              AcknowledgeIncidentRequest.newBuilder().setId(id).setWithdraw(!acknowledge).build());
+          client
+              .detectionService()
+              .acknowledgeIncident(
+                  AcknowledgeIncidentRequest.newBuilder()
+                      .setId(id)
+                      .setWithdraw(!acknowledge)
+                      .build());
     }
     if (comment != null) {
       var _ =
-          client.commentOnIncident(
-              CommentOnIncidentRequest.newBuilder()
-                  .setId(id)
-                  .setText(comment)
-                  .setAllTeams(isForAllTeams)
-                  .build());
+          client
+              .incidentService()
+              .commentOnIncident(
+                  CommentOnIncidentRequest.newBuilder()
+                      .setId(id)
+                      .setText(comment)
+                      .setAllTeams(isForAllTeams)
+                      .build());
     }
     if (trace != null) {
       var _ =
-          client.pinToIncident(
-              PinToIncidentRequest.newBuilder()
-                  .setId(id)
-                  .setPin(IncidentPin.newBuilder().setTraceId(trace))
-                  .setAllTeams(isForAllTeams)
-                  .build());
+          client
+              .incidentService()
+              .pinToIncident(
+                  PinToIncidentRequest.newBuilder()
+                      .setId(id)
+                      .setPin(IncidentPin.newBuilder().setTraceId(trace))
+                      .setAllTeams(isForAllTeams)
+                      .build());
     }
     if (assignee != null) {
       var _ =
-          client.assignIncident(
-              AssignIncidentRequest.newBuilder().setId(id).setAssignee(assignee).build());
+          client
+              .incidentService()
+              .assignIncident(
+                  AssignIncidentRequest.newBuilder().setId(id).setAssignee(assignee).build());
     }
   }
 
@@ -167,27 +178,35 @@ final class IncidentCommand extends ServerCommand {
   private Optional<ChangeIncidentResponse> decide(HeliographClient client) {
     if (resolves) {
       return Optional.of(
-          client.resolveIncident(ResolveIncidentRequest.newBuilder().setId(id).build()));
+          client
+              .incidentService()
+              .resolveIncident(ResolveIncidentRequest.newBuilder().setId(id).build()));
     }
     if (reopens) {
       return Optional.of(
-          client.reopenIncident(ReopenIncidentRequest.newBuilder().setId(id).build()));
+          client
+              .incidentService()
+              .reopenIncident(ReopenIncidentRequest.newBuilder().setId(id).build()));
     }
     if (survivor != null) {
       return Optional.of(
-          client.mergeIncidents(
-              MergeIncidentsRequest.newBuilder().setId(id).setIntoId(survivor).build()));
+          client
+              .incidentService()
+              .mergeIncidents(
+                  MergeIncidentsRequest.newBuilder().setId(id).setIntoId(survivor).build()));
     }
     return service == null && alert == null
         ? Optional.empty()
         : Optional.of(
-            client.detachSymptom(
-                DetachSymptomRequest.newBuilder()
-                    .setId(id)
-                    .setService(Objects.toString(service, ""))
-                    .setOperation(operation)
-                    .setAlertId(Objects.toString(alert, ""))
-                    .build()));
+            client
+                .incidentService()
+                .detachSymptom(
+                    DetachSymptomRequest.newBuilder()
+                        .setId(id)
+                        .setService(Objects.toString(service, ""))
+                        .setOperation(operation)
+                        .setAlertId(Objects.toString(alert, ""))
+                        .build()));
   }
 
   private int show(HeliographClient client) {
@@ -199,14 +218,18 @@ final class IncidentCommand extends ServerCommand {
 
   private int timeline(HeliographClient client) {
     GetIncidentTimelineResponse timeline =
-        client.incidentTimeline(GetIncidentTimelineRequest.newBuilder().setId(id).build());
+        client
+            .incidentService()
+            .getIncidentTimeline(GetIncidentTimelineRequest.newBuilder().setId(id).build());
     output.print(List.of(timeline), page -> IncidentView.print(timeline, page));
     return ExitStatus.FOUND;
   }
 
   private int export(HeliographClient client) {
     ExportIncidentResponse draft =
-        client.exportIncident(ExportIncidentRequest.newBuilder().setId(id).build());
+        client
+            .incidentService()
+            .exportIncident(ExportIncidentRequest.newBuilder().setId(id).build());
     output.print(
         List.of(draft),
         _ -> draft.getMarkdown().lines().map(Formats::printable).forEach(output::line));

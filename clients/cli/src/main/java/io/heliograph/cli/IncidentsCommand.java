@@ -129,16 +129,20 @@ final class IncidentsCommand extends ServerCommand {
       }
       if (acknowledge != null) {
         var _ =
-            client.acknowledgeIncident(
-                AcknowledgeIncidentRequest.newBuilder()
-                    .setId(id)
-                    .setWithdraw(!acknowledge)
-                    .build());
+            client
+                .detectionService()
+                .acknowledgeIncident(
+                    AcknowledgeIncidentRequest.newBuilder()
+                        .setId(id)
+                        .setWithdraw(!acknowledge)
+                        .build());
       }
       if (cause != null) {
         var _ =
-            client.labelRootCause(
-                LabelRootCauseRequest.newBuilder().setId(id).setService(cause).build());
+            client
+                .detectionService()
+                .labelRootCause(
+                    LabelRootCauseRequest.newBuilder().setId(id).setService(cause).build());
       }
       return label == null ? show(client) : label(client, label);
     }
@@ -146,14 +150,16 @@ final class IncidentsCommand extends ServerCommand {
 
   private int list(HeliographClient client) {
     ListIncidentsResponse found =
-        client.incidents(
-            ListIncidentsRequest.newBuilder()
-                .setRange(range.range())
-                .setService(service)
-                .setOpen(isOpen)
-                .setByImpact(!output.isJson())
-                .setLimit(limit.given())
-                .build());
+        client
+            .detectionService()
+            .listIncidents(
+                ListIncidentsRequest.newBuilder()
+                    .setRange(range.range())
+                    .setService(service)
+                    .setOpen(isOpen)
+                    .setByImpact(!output.isJson())
+                    .setLimit(limit.given())
+                    .build());
     List<Incident> incidents = found.getIncidentsList();
     output.printList(
         incidents,
@@ -188,12 +194,14 @@ final class IncidentsCommand extends ServerCommand {
 
   private int label(HeliographClient client, Label chosen) {
     LabelIncidentResponse labelled =
-        client.labelIncident(
-            LabelIncidentRequest.newBuilder()
-                .setId(id)
-                .setVerdict(chosen.verdict)
-                .setReason(reason)
-                .build());
+        client
+            .detectionService()
+            .labelIncident(
+                LabelIncidentRequest.newBuilder()
+                    .setId(id)
+                    .setVerdict(chosen.verdict)
+                    .setReason(reason)
+                    .build());
     output.print(
         List.of(labelled), page -> page.list(IncidentView.list(List.of(labelled.getIncident()))));
     if (!labelled.getEffect().isEmpty()) {

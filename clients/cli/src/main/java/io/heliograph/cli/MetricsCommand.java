@@ -108,12 +108,14 @@ final class MetricsCommand extends ServerCommand {
 
   private int list(HeliographClient client) {
     ListMetricsResponse response =
-        client.listMetrics(
-            ListMetricsRequest.newBuilder()
-                .setRange(range.range())
-                .setContains(contained)
-                .setLimit(limit)
-                .build());
+        client
+            .metricService()
+            .listMetrics(
+                ListMetricsRequest.newBuilder()
+                    .setRange(range.range())
+                    .setContains(contained)
+                    .setLimit(limit)
+                    .build());
     output.print(
         response.getMetricsList(), page -> page.table(MetricTable.of(response, page.terminal())));
     if (response.getMetricsCount() == limit) {
@@ -153,7 +155,7 @@ final class MetricsCommand extends ServerCommand {
   }
 
   private int evaluate(HeliographClient client, String expression) {
-    QueryResponse response = client.queryMetrics(request(expression));
+    QueryResponse response = client.metricService().query(request(expression));
     if (response.getSeriesCount() > 0 || !response.getText().isEmpty()) {
       output.print(
           response.getSeriesCount() > 0 ? response.getSeriesList() : List.of(response),

@@ -49,9 +49,11 @@ final class PatternsCommand extends ServerCommand {
             .setBuckets(PatternTable.BUCKETS);
     try (HeliographClient client = server.connect()) {
       GetLogPatternsResponse response =
-          client.logPatterns(
-              (LogQueryInput.isLogql(text) ? request.setLogql(text) : request.setQuery(text))
-                  .build());
+          client
+              .logService()
+              .getLogPatterns(
+                  (LogQueryInput.isLogql(text) ? request.setLogql(text) : request.setQuery(text))
+                      .build());
       output.printList(
           response.getPatternsList(),
           response.getKinds(),

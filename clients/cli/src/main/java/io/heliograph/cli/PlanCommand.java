@@ -63,7 +63,7 @@ final class PlanCommand extends ServerCommand {
             .setRange(range.range())
             .build();
     try (HeliographClient client = server.connect()) {
-      GetQueryPlanResponse plan = client.queryPlan(request);
+      GetQueryPlanResponse plan = client.adminService().getQueryPlan(request);
       output.print(
           List.of(plan), page -> PlanView.print(plan.getQuery(), plan.getStepsList(), page));
       return ExitStatus.FOUND;

@@ -147,14 +147,16 @@ final class ProfileCommand extends ServerCommand {
 
   private int list(HeliographClient client, TimeRange times) {
     ListProfileTypesResponse response =
-        client.profileTypes(
-            ListProfileTypesRequest.newBuilder().setRange(times).setService(service).build());
+        client
+            .profileService()
+            .listProfileTypes(
+                ListProfileTypesRequest.newBuilder().setRange(times).setService(service).build());
     output.print(response.getServicesList(), page -> ProfileView.types(response, page));
     return output.found(response.getServicesCount(), "no profiles in the time range");
   }
 
   private int show(HeliographClient client, GetProfileRequest request) {
-    GetProfileResponse response = client.profile(request);
+    GetProfileResponse response = client.profileService().getProfile(request);
     output.print(List.of(response), page -> ProfileView.print(response, page));
     // The URL has no parameter for a filter or a speed, and must not stand for other samples.
     if (where.isEmpty() && !isSlow) {
@@ -175,6 +177,7 @@ final class ProfileCommand extends ServerCommand {
   private int download(HeliographClient client, ProfileSelection selection, Path target) {
     ByteString pprof =
         client
+            .profileService()
             .downloadProfile(DownloadProfileRequest.newBuilder().setSelection(selection).build())
             .getPprof();
     // Unlike those of Files, this stream's exceptions state the reason in words.

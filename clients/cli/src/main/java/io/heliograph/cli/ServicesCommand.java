@@ -165,12 +165,14 @@ final class ServicesCommand extends ServerCommand {
   }
 
   private ListServicesResponse list(HeliographClient client, TimeRange times) {
-    return client.services(
-        ListServicesRequest.newBuilder()
-            .setRange(times)
-            .setEnvironment(deployment)
-            .setWithMetrics(true)
-            .build());
+    return client
+        .traceService()
+        .listServices(
+            ListServicesRequest.newBuilder()
+                .setRange(times)
+                .setEnvironment(deployment)
+                .setWithMetrics(true)
+                .build());
   }
 
   private ListServicesResponse withRequestsOf(
@@ -216,12 +218,14 @@ final class ServicesCommand extends ServerCommand {
 
   private int operations(HeliographClient client, String name, TimeRange bounded) {
     GetOperationMetricsResponse response =
-        client.operationMetrics(
-            GetOperationMetricsRequest.newBuilder()
-                .setService(name)
-                .setRange(bounded)
-                .setEnvironment(deployment)
-                .build());
+        client
+            .traceService()
+            .getOperationMetrics(
+                GetOperationMetricsRequest.newBuilder()
+                    .setService(name)
+                    .setRange(bounded)
+                    .setEnvironment(deployment)
+                    .build());
     States states = states(client, name);
     output.print(
         response.getOperationsList(),
@@ -234,11 +238,13 @@ final class ServicesCommand extends ServerCommand {
 
   private int calls(HeliographClient client, TimeRange bounded) {
     GetServiceGraphResponse response =
-        client.serviceGraph(
-            GetServiceGraphRequest.newBuilder()
-                .setRange(bounded)
-                .setEnvironment(deployment)
-                .build());
+        client
+            .traceService()
+            .getServiceGraph(
+                GetServiceGraphRequest.newBuilder()
+                    .setRange(bounded)
+                    .setEnvironment(deployment)
+                    .build());
     List<ServiceCalls> calls =
         response.getCallsList().stream()
             .filter(call ->

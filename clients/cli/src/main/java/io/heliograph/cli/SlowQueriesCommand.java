@@ -32,7 +32,7 @@ final class SlowQueriesCommand extends ServerCommand {
   public Integer call() {
     ListSlowQueriesRequest request = ListSlowQueriesRequest.newBuilder().setLimit(limit).build();
     try (HeliographClient client = server.connect()) {
-      List<SlowQuery> queries = client.slowQueries(request).getQueriesList();
+      List<SlowQuery> queries = client.adminService().listSlowQueries(request).getQueriesList();
       output.print(queries, page -> page.table(PlanView.slowQueries(queries)));
       return output.found(queries.size(), "no slow queries since the server started");
     }

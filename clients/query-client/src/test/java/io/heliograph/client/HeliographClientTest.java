@@ -112,8 +112,8 @@ class HeliographClientTest {
 
     try (HeliographClient client =
         api.client(new HeliographClient.Options(Optional.of("risk"), true))) {
-      var _ = client.services(ListServicesRequest.getDefaultInstance());
-      var _ = client.services(ListServicesRequest.getDefaultInstance());
+      var _ = client.traceService().listServices(ListServicesRequest.getDefaultInstance());
+      var _ = client.traceService().listServices(ListServicesRequest.getDefaultInstance());
     }
 
     assertThat(api.takeHeader("x-scope-orgid")).isEqualTo("risk");
@@ -123,7 +123,8 @@ class HeliographClientTest {
   @Test
   void call_that_the_server_does_not_know_fails_with_its_status() {
     try (HeliographClient client = api.client(HeliographClient.Options.DEFAULT)) {
-      assertThatThrownBy(() -> client.changes(GetChangesRequest.getDefaultInstance()))
+      assertThatThrownBy(
+              () -> client.correlationService().getChanges(GetChangesRequest.getDefaultInstance()))
           .isInstanceOf(StatusRuntimeException.class)
           .hasMessageStartingWith("UNIMPLEMENTED");
     }

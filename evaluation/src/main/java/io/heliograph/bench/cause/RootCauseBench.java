@@ -102,7 +102,10 @@ public final class RootCauseBench {
   }
 
   private RootCause analyse(TimeRange range, HeliographClient client) {
-    return client.rootCause(request(range).setLimit(CaseFile.SUSPECTS).build()).getRootCause();
+    return client
+        .correlationService()
+        .findRootCause(request(range).setLimit(CaseFile.SUSPECTS).build())
+        .getRootCause();
   }
 
   private CauseScores.Trial trial(
@@ -110,7 +113,9 @@ public final class RootCauseBench {
       throws IOException {
     List<Suspect> byDefault =
         client
-            .changes(GetChangesRequest.newBuilder().setRange(range).setWithoutTraces(true).build())
+            .correlationService()
+            .getChanges(
+                GetChangesRequest.newBuilder().setRange(range).setWithoutTraces(true).build())
             .getSuspectsList();
     RootCause cause = analyse(range, client);
     cases.add(fault.system(), fault.day() + " " + fault.name(), List.of(fault.root()), cause);
@@ -187,7 +192,7 @@ public final class RootCauseBench {
     long cpuNanos = server.process().cpuTime().nanos();
     for (int run = 0; run < TIMED_RUNS; run++) {
       long start = System.nanoTime();
-      FindRootCauseResponse response = client.rootCause(request);
+      FindRootCauseResponse response = client.correlationService().findRootCause(request);
       checkState(
           response.getStatistics().getComplete(),
           "the analysis is incomplete: %s",

@@ -236,7 +236,8 @@ final class IncidentTrials {
             client.detectionHealth().getScoredUnixNano() >= SECONDS.toNanos(tenant.end);
         List<Incident> incidents =
             client
-                .incidents(
+                .detectionService()
+                .listIncidents(
                     ListIncidentsRequest.newBuilder()
                         .setRange(LabBench.range(1, tenant.end))
                         .build())

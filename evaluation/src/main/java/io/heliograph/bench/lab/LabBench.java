@@ -71,12 +71,14 @@ public final class LabBench {
 
   private static RootCause analyse(Label label, long shift, HeliographClient client) {
     FindRootCauseResponse response =
-        client.rootCause(
-            FindRootCauseRequest.newBuilder()
-                .setRange(range(label.start() + shift, label.end() + shift))
-                .setBaseline(range(label.baselineStart() + shift, label.baselineEnd() + shift))
-                .setLimit(CaseFile.SUSPECTS)
-                .build());
+        client
+            .correlationService()
+            .findRootCause(
+                FindRootCauseRequest.newBuilder()
+                    .setRange(range(label.start() + shift, label.end() + shift))
+                    .setBaseline(range(label.baselineStart() + shift, label.baselineEnd() + shift))
+                    .setLimit(CaseFile.SUSPECTS)
+                    .build());
     checkState(
         response.getStatistics().getComplete() && response.getRootCause().getTraceCount() > 0,
         "the analysis of %s is incomplete or found no traces: %s",

@@ -114,7 +114,8 @@ public final class OutageBench {
     try (HeliographClient client = server.client()) {
       return client
           .withAuthorization("Bearer " + token)
-          .incidents(
+          .detectionService()
+          .listIncidents(
               ListIncidentsRequest.newBuilder().setRange(range).setLimit(INCIDENTS_MAX).build())
           .getIncidentsList();
     }

@@ -27,7 +27,9 @@ public final class AlertsCommand extends ServerCommand {
   public Integer call() {
     try (HeliographClient client = server.connect()) {
       ListAlertsResponse found =
-          client.alerts(ListAlertsRequest.newBuilder().setLimit(limit.given()).build());
+          client
+              .incidentService()
+              .listAlerts(ListAlertsRequest.newBuilder().setLimit(limit.given()).build());
       output.printList(
           found.getAlertsList(), found.getTotal(), page -> page.list(IncidentView.firing(found)));
       found.getWarningsList().forEach(warning -> output.notices().print("incomplete: " + warning));

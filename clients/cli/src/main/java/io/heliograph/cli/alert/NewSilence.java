@@ -89,17 +89,21 @@ public record NewSilence(AlertSilence content) {
   }
 
   public PreviewSilenceResponse preview(HeliographClient client) {
-    return client.previewSilence(
-        PreviewSilenceRequest.newBuilder()
-            .addAllMatchers(content.getMatchersList())
-            .setTeam(content.getTeam())
-            .build());
+    return client
+        .alertService()
+        .previewSilence(
+            PreviewSilenceRequest.newBuilder()
+                .addAllMatchers(content.getMatchersList())
+                .setTeam(content.getTeam())
+                .build());
   }
 
   public PutDocumentResponse save(HeliographClient client) {
     String name = "silence-" + UUID.randomUUID().toString().substring(0, 8);
-    return client.putDocument(
-        PutDocumentRequest.newBuilder().setKey(key(name)).setJson(Json.of(content)).build());
+    return client
+        .documentService()
+        .putDocument(
+            PutDocumentRequest.newBuilder().setKey(key(name)).setJson(Json.of(content)).build());
   }
 
   /** Such as "from 2026-03-01 22:00:00 until 2026-03-02 02:00:00 UTC". */

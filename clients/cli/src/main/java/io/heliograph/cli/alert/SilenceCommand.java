@@ -104,12 +104,15 @@ public final class SilenceCommand extends ServerCommand {
     try (HeliographClient client = server.connectStrongly(author.name())) {
       long version =
           client
-              .document(GetDocumentRequest.newBuilder().setKey(key).build())
+              .documentService()
+              .getDocument(GetDocumentRequest.newBuilder().setKey(key).build())
               .getInfo()
               .getVersion();
       var deleted =
-          client.deleteDocument(
-              DeleteDocumentRequest.newBuilder().setKey(key).setBaseVersion(version).build());
+          client
+              .documentService()
+              .deleteDocument(
+                  DeleteDocumentRequest.newBuilder().setKey(key).setBaseVersion(version).build());
       output.print(List.of(deleted), page -> page.line("ended " + Formats.printable(expired)));
       return ExitStatus.FOUND;
     }

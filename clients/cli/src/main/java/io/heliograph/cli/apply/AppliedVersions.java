@@ -92,12 +92,14 @@ final class AppliedVersions {
       ObjectNode json = JsonText.object();
       versions.forEach(json.putObject(MEMBER)::put);
       var _ =
-          client.putDocument(
-              PutDocumentRequest.newBuilder()
-                  .setKey(DocumentKey.newBuilder().setKind(KIND).setName(source))
-                  .setBaseVersion(baseVersion)
-                  .setJson(json.toString())
-                  .build());
+          client
+              .documentService()
+              .putDocument(
+                  PutDocumentRequest.newBuilder()
+                      .setKey(DocumentKey.newBuilder().setKind(KIND).setName(source))
+                      .setBaseVersion(baseVersion)
+                      .setJson(json.toString())
+                      .build());
     }
   }
 }

@@ -211,7 +211,7 @@ final class DefinitionFiles {
   /** The files are converted together, because they may refer to each other's objects. */
   private void addOpenSlo(HeliographClient client) {
     try {
-      ImportSlosResponse response = client.importSlos(openSlo.build());
+      ImportSlosResponse response = client.sloService().importSlos(openSlo.build());
       response.getNoticesList().forEach(notices::print);
       problems.addAll(response.getErrorsList());
       for (ImportedSlo slo : response.getSlosList()) {

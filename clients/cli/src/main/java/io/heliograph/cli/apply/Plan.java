@@ -193,7 +193,7 @@ final class Plan {
               .setKey(change.id().key())
               .setBaseVersion(change.baseVersion())
               .setJson(change.definition().get().json().toString());
-      PutDocumentResponse response = client.putDocument(request.build());
+      PutDocumentResponse response = client.documentService().putDocument(request.build());
       response.getWarningsList().forEach(warning -> notices.print(change.id() + ": " + warning));
       applied.put(response.getInfo());
     } else {
@@ -202,6 +202,7 @@ final class Plan {
               .setKey(change.id().key())
               .setBaseVersion(change.baseVersion());
       client
+          .documentService()
           .deleteDocument(request.build())
           .getWarningsList()
           .forEach(warning -> notices.print(change.id() + ": " + warning));
@@ -214,7 +215,7 @@ final class Plan {
       String name, String value, HeliographClient client, Consumer<String> progress) {
     PutSecretRequest.Builder request =
         PutSecretRequest.newBuilder().setName(name).setValue(value).setSkipIfUnchanged(true);
-    DocumentInfo saved = client.putSecret(request.build()).getInfo();
+    DocumentInfo saved = client.secretService().putSecret(request.build()).getInfo();
     applied.put(saved);
     Optional<DocumentInfo> before = server.find(SecretValues.id(name));
     if (!before.equals(Optional.of(saved))) {

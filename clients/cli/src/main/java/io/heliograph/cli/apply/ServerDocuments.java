@@ -23,7 +23,9 @@ final class ServerDocuments {
   ServerDocuments(HeliographClient client) {
     this.client = client;
     ListDocumentsResponse list =
-        client.documents(ListDocumentsRequest.newBuilder().setLimit(DOCUMENTS_MAX).build());
+        client
+            .documentService()
+            .listDocuments(ListDocumentsRequest.newBuilder().setLimit(DOCUMENTS_MAX).build());
     this.warnings = list.getWarningsList();
     list.getDocumentsList().forEach(info -> byId.put(id(info), info));
     client.secrets().getSecretsList().forEach(info -> byId.put(id(info), info));
@@ -53,7 +55,7 @@ final class ServerDocuments {
   JsonNode read(DocumentInfo info) {
     GetDocumentRequest request =
         GetDocumentRequest.newBuilder().setKey(info.getKey()).setVersion(info.getVersion()).build();
-    String text = client.document(request).getJson();
+    String text = client.documentService().getDocument(request).getJson();
     try {
       JsonNode json = JsonText.parse(text);
       return DocumentKind.named(info.getKey().getKind())

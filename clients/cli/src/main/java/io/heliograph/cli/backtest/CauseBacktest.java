@@ -60,7 +60,9 @@ final class CauseBacktest {
   /** Analyses the labelled incidents one at a time. */
   static CauseBacktest run(HeliographClient client, Notices notices) {
     ListIncidentsResponse listed =
-        client.incidents(ListIncidentsRequest.newBuilder().setLimit(INCIDENTS_MAX).build());
+        client
+            .detectionService()
+            .listIncidents(ListIncidentsRequest.newBuilder().setLimit(INCIDENTS_MAX).build());
     if (listed.getTotal() > listed.getIncidentsCount()) {
       notices.print(
           "the backtest covers %d of %d incidents"
@@ -78,13 +80,15 @@ final class CauseBacktest {
 
   private static Optional<RootCause> analyse(HeliographClient client, RootCause stored) {
     FindRootCauseResponse response =
-        client.rootCause(
-            FindRootCauseRequest.newBuilder()
-                .setService(stored.getService())
-                .setRange(stored.getRange())
-                .setBaseline(stored.getBaseline())
-                .setLimit(SUSPECTS_MAX)
-                .build());
+        client
+            .correlationService()
+            .findRootCause(
+                FindRootCauseRequest.newBuilder()
+                    .setService(stored.getService())
+                    .setRange(stored.getRange())
+                    .setBaseline(stored.getBaseline())
+                    .setLimit(SUSPECTS_MAX)
+                    .build());
     RootCause cause = response.getRootCause();
     // A result from partial data says nothing about the ranking.
     boolean isComparable =

@@ -70,7 +70,8 @@ final class ServerCauses {
     if (incident.root().isEmpty()) {
       return ReplayedCause.ofDetector(incident);
     }
-    FindRootCauseResponse response = client.rootCause(request(incident, ended));
+    FindRootCauseResponse response =
+        client.correlationService().findRootCause(request(incident, ended));
     return response.getRootCause().getSuspectsCount() == 0
         ? ReplayedCause.ofDetector(incident)
         : ReplayedCause.ofAnalysis(incident, response.getRootCause());

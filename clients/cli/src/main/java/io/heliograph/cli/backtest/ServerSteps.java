@@ -51,7 +51,7 @@ final class ServerSteps implements StepSource {
             .setEndUnixNano((toUnixSeconds + PART_SECONDS) * NANOS)
             .setStepNanos(PART_SECONDS * NANOS)
             .build();
-    return client.queryMetrics(request).getSeriesList().stream()
+    return client.metricService().query(request).getSeriesList().stream()
         .flatMap(series -> series.getTimesUnixNanoList().stream())
         .mapToLong(time -> time / NANOS - PART_SECONDS)
         .min()
@@ -95,7 +95,7 @@ final class ServerSteps implements StepSource {
   private List<Step.Call> calls(long to) {
     QueryRequest request =
         QueryRequest.newBuilder().setQuery(EDGES).setStartUnixNano(to * NANOS).build();
-    return client.queryMetrics(request).getSeriesList().stream()
+    return client.metricService().query(request).getSeriesList().stream()
         .map(series -> Step.Call.ofLabels(series.getLabelsMap()))
         .toList();
   }
@@ -131,6 +131,6 @@ final class ServerSteps implements StepSource {
             .setEndUnixNano(to * NANOS)
             .setStepNanos(Step.SECONDS * NANOS)
             .build();
-    return client.queryMetrics(request).getSeriesList();
+    return client.metricService().query(request).getSeriesList();
   }
 }

@@ -74,17 +74,26 @@ public final class CompleteCommand extends ServerCommand implements ReportsOwnGa
   }
 
   private static Stream<String> services(HeliographClient client) {
-    return client.services(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
+    return client
+        .traceService()
+        .listServices(ListServicesRequest.getDefaultInstance())
+        .getServicesList()
+        .stream()
         .map(Service::getName);
   }
 
   private static Stream<String> incidents(HeliographClient client) {
-    return client.incidents(ListIncidentsRequest.getDefaultInstance()).getIncidentsList().stream()
+    return client
+        .detectionService()
+        .listIncidents(ListIncidentsRequest.getDefaultInstance())
+        .getIncidentsList()
+        .stream()
         .map(Incident::getId);
   }
 
   private Stream<String> metrics(HeliographClient client) {
     return client
+        .metricService()
         .listMetrics(ListMetricsRequest.newBuilder().setContains(word).build())
         .getMetricsList()
         .stream()
@@ -96,13 +105,18 @@ public final class CompleteCommand extends ServerCommand implements ReportsOwnGa
     int colon = word.indexOf(':');
     if (colon < 0) {
       Stream<String> keys =
-          client.logFields(ListLogFieldsRequest.getDefaultInstance()).getFieldsList().stream()
+          client
+              .logService()
+              .listLogFields(ListLogFieldsRequest.getDefaultInstance())
+              .getFieldsList()
+              .stream()
               .map(AttributeKey::getKey);
       return Stream.concat(LOG_FIELDS.stream(), keys).map(key -> key + ":");
     }
     String field = word.substring(0, colon);
     return client
-        .logFacets(GetLogFacetsRequest.newBuilder().addFields(field).setLimit(100).build())
+        .logService()
+        .getLogFacets(GetLogFacetsRequest.newBuilder().addFields(field).setLimit(100).build())
         .getFacetsList()
         .stream()
         .flatMap(facet -> values(field + ":", facet.getValuesList()));
@@ -113,7 +127,11 @@ public final class CompleteCommand extends ServerCommand implements ReportsOwnGa
     int equals = word.indexOf('=');
     if (equals < 0) {
       Stream<String> keys =
-          client.attributeKeys(ListAttributeKeysRequest.getDefaultInstance()).getKeysList().stream()
+          client
+              .traceService()
+              .listAttributeKeys(ListAttributeKeysRequest.getDefaultInstance())
+              .getKeysList()
+              .stream()
               .map(AttributeKey::getKey);
       return Stream.concat(SPAN_FIELDS.stream(), keys).map(key -> key + "=");
     }
@@ -124,7 +142,8 @@ public final class CompleteCommand extends ServerCommand implements ReportsOwnGa
     } else {
       request.setKey(key).setLevel(AttributeLevel.ATTRIBUTE_LEVEL_UNSPECIFIED);
     }
-    return values(key + "=", client.attributeValues(request.build()).getValuesList());
+    return values(
+        key + "=", client.traceService().listAttributeValues(request.build()).getValuesList());
   }
 
   /** Omits values with spaces, which the shell would split into several words. */

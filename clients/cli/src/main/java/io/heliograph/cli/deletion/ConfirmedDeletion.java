@@ -55,7 +55,7 @@ abstract class ConfirmedDeletion extends ServerCommand {
     // LogQL labels are looked up in the index, which must have those of all acknowledged records.
     boolean isLogql = !request.getLogRecords().getLogql().isEmpty();
     try (HeliographClient client = isLogql ? server.connectStrongly() : server.connect()) {
-      PreviewDeletionResponse preview = client.previewDeletion(request);
+      PreviewDeletionResponse preview = client.adminService().previewDeletion(request);
       output.print(List.of(preview), page -> show(preview, page));
       preview.getWarningsList().forEach(output.notices()::print);
       if (isDryRun) {

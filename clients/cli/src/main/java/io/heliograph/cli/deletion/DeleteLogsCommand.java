@@ -40,7 +40,8 @@ final class DeleteLogsCommand extends ConfirmedDeletion {
 
   @Override
   void delete(HeliographClient client, PreviewDeletionRequest previewed) {
-    DeleteLogRecordsResponse response = client.deleteLogRecords(previewed.getLogRecords());
+    DeleteLogRecordsResponse response =
+        client.adminService().deleteLogRecords(previewed.getLogRecords());
     String deleted = Formats.count(response.getDeletedCount(), "log record");
     report(response, deleted, response.getWarningsList(), response.getUnsearchedPlacesList());
   }

@@ -31,7 +31,8 @@ final class DeletePointsCommand extends ConfirmedDeletion {
 
   @Override
   void delete(HeliographClient client, PreviewDeletionRequest previewed) {
-    DeleteDataPointsResponse response = client.deleteDataPoints(previewed.getDataPoints());
+    DeleteDataPointsResponse response =
+        client.adminService().deleteDataPoints(previewed.getDataPoints());
     String deleted = "the data points of " + response.getSeriesCount() + " series";
     report(response, deleted, response.getWarningsList(), response.getUnsearchedPlacesList());
   }

@@ -32,7 +32,7 @@ final class DeleteProfilesCommand extends ConfirmedDeletion {
 
   @Override
   void delete(HeliographClient client, PreviewDeletionRequest previewed) {
-    DeleteProfilesResponse response = client.deleteProfiles(previewed.getProfiles());
+    DeleteProfilesResponse response = client.adminService().deleteProfiles(previewed.getProfiles());
     String deleted = Formats.count(response.getDeletedCount(), "sample");
     report(response, deleted, response.getWarningsList(), response.getUnsearchedPlacesList());
   }

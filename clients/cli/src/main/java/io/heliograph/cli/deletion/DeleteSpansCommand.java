@@ -40,7 +40,7 @@ final class DeleteSpansCommand extends ConfirmedDeletion {
 
   @Override
   void delete(HeliographClient client, PreviewDeletionRequest previewed) {
-    DeleteSpansResponse response = client.deleteSpans(previewed.getSpans());
+    DeleteSpansResponse response = client.adminService().deleteSpans(previewed.getSpans());
     String deleted =
         Formats.count(response.getDeletedCount(), "span")
             + " and "

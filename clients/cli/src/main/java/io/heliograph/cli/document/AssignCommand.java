@@ -38,17 +38,23 @@ final class AssignCommand extends ServerCommand {
   public Integer call() {
     try (HeliographClient client = server.connect(author.name())) {
       GetDocumentResponse stored =
-          client.document(
-              GetDocumentRequest.newBuilder().setKey(new DocumentChoice(document).key()).build());
+          client
+              .documentService()
+              .getDocument(
+                  GetDocumentRequest.newBuilder()
+                      .setKey(new DocumentChoice(document).key())
+                      .build());
       ObjectNode json =
           JsonMapper.shared().readValue(stored.getJson(), ObjectNode.class).put("team", team);
       PutDocumentResponse response =
-          client.putDocument(
-              PutDocumentRequest.newBuilder()
-                  .setKey(stored.getInfo().getKey())
-                  .setBaseVersion(stored.getInfo().getVersion())
-                  .setJson(json.toString())
-                  .build());
+          client
+              .documentService()
+              .putDocument(
+                  PutDocumentRequest.newBuilder()
+                      .setKey(stored.getInfo().getKey())
+                      .setBaseVersion(stored.getInfo().getVersion())
+                      .setJson(json.toString())
+                      .build());
       response.getWarningsList().forEach(output.notices()::print);
       DocumentInfo saved = response.getInfo();
       output.print(List.of(saved), page -> page.table(DocumentsCommand.table(List.of(saved))));

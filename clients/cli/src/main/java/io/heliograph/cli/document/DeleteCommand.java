@@ -33,11 +33,13 @@ final class DeleteCommand extends ServerCommand {
         return ExitStatus.NOT_FOUND;
       }
       DeleteDocumentResponse response =
-          client.deleteDocument(
-              DeleteDocumentRequest.newBuilder()
-                  .setKey(choice.key())
-                  .setBaseVersion(newest.get().getInfo().getVersion())
-                  .build());
+          client
+              .documentService()
+              .deleteDocument(
+                  DeleteDocumentRequest.newBuilder()
+                      .setKey(choice.key())
+                      .setBaseVersion(newest.get().getInfo().getVersion())
+                      .build());
       response.getWarningsList().forEach(output.notices()::print);
       DocumentInfo deleted = response.getInfo();
       output.print(List.of(deleted), page -> page.table(VersionsCommand.table(List.of(deleted))));

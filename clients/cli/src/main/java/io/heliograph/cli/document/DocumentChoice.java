@@ -48,7 +48,10 @@ final class DocumentChoice {
   /** Returns the document's latest version, or empty if the document does not exist. */
   Optional<GetDocumentResponse> newest(HeliographClient client) {
     try {
-      return Optional.of(client.document(GetDocumentRequest.newBuilder().setKey(key()).build()));
+      return Optional.of(
+          client
+              .documentService()
+              .getDocument(GetDocumentRequest.newBuilder().setKey(key()).build()));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
         return Optional.empty();

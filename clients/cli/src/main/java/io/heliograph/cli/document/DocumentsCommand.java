@@ -69,7 +69,7 @@ public final class DocumentsCommand extends ServerCommand {
             .setLimit(limit)
             .build();
     try (HeliographClient client = server.connect()) {
-      ListDocumentsResponse response = client.documents(request);
+      ListDocumentsResponse response = client.documentService().listDocuments(request);
       output.print(
           response.getDocumentsList(), page -> page.table(table(response.getDocumentsList())));
       response

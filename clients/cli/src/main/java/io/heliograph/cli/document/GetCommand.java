@@ -31,7 +31,7 @@ final class GetCommand extends ServerCommand {
     GetDocumentRequest request =
         GetDocumentRequest.newBuilder().setKey(choice.key()).setVersion(version).build();
     try (HeliographClient client = server.connect()) {
-      GetDocumentResponse response = client.document(request);
+      GetDocumentResponse response = client.documentService().getDocument(request);
       if (response.getInfo().getDeleted()) {
         output.notices().print("the document was deleted in this version");
         return ExitStatus.NOT_FOUND;

@@ -63,7 +63,7 @@ final class PutCommand extends ServerCommand {
               .setBaseVersion(version == null ? base : version)
               .setJson(json)
               .build();
-      PutDocumentResponse response = client.putDocument(request);
+      PutDocumentResponse response = client.documentService().putDocument(request);
       response.getWarningsList().forEach(output.notices()::print);
       return printSaved(response.getInfo());
     }

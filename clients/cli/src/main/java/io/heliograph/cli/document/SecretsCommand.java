@@ -44,11 +44,14 @@ public final class SecretsCommand extends ServerCommand {
       if (!nameToPut.isEmpty()) {
         String value = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
         var _ =
-            client.putSecret(
-                PutSecretRequest.newBuilder().setName(nameToPut).setValue(value).build());
+            client
+                .secretService()
+                .putSecret(
+                    PutSecretRequest.newBuilder().setName(nameToPut).setValue(value).build());
       }
       if (!nameToDelete.isEmpty()) {
         client
+            .secretService()
             .deleteSecret(DeleteSecretRequest.newBuilder().setName(nameToDelete).build())
             .getWarningsList()
             .forEach(output.notices()::print);

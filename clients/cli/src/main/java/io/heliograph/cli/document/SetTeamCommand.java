@@ -95,12 +95,14 @@ final class SetTeamCommand extends ServerCommand {
           Json.of(
               changed(TeamsCommand.parse(stored.map(GetDocumentResponse::getJson).orElse("{}"))));
       PutDocumentResponse response =
-          client.putDocument(
-              PutDocumentRequest.newBuilder()
-                  .setKey(choice.key())
-                  .setBaseVersion(stored.map(known -> known.getInfo().getVersion()).orElse(0L))
-                  .setJson(json)
-                  .build());
+          client
+              .documentService()
+              .putDocument(
+                  PutDocumentRequest.newBuilder()
+                      .setKey(choice.key())
+                      .setBaseVersion(stored.map(known -> known.getInfo().getVersion()).orElse(0L))
+                      .setJson(json)
+                      .build());
       response.getWarningsList().forEach(output.notices()::print);
       List<GetDocumentResponse> saved =
           List.of(

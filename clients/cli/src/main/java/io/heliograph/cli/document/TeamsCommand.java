@@ -39,11 +39,13 @@ public final class TeamsCommand extends ServerCommand {
   public Integer call() throws IOException {
     try (HeliographClient client = server.connect()) {
       ListDocumentsResponse list =
-          client.documents(
-              ListDocumentsRequest.newBuilder()
-                  .setKind("access-team")
-                  .setLimit(DOCUMENTS_MAX)
-                  .build());
+          client
+              .documentService()
+              .listDocuments(
+                  ListDocumentsRequest.newBuilder()
+                      .setKind("access-team")
+                      .setLimit(DOCUMENTS_MAX)
+                      .build());
       list.getWarningsList().forEach(output.notices()::print);
       List<GetDocumentResponse> teams =
           list.getDocumentsList().stream()

@@ -28,7 +28,8 @@ final class VersionsCommand extends ServerCommand {
     ListDocumentVersionsRequest request =
         ListDocumentVersionsRequest.newBuilder().setKey(choice.key()).build();
     try (HeliographClient client = server.connect()) {
-      ListDocumentVersionsResponse response = client.documentVersions(request);
+      ListDocumentVersionsResponse response =
+          client.documentService().listDocumentVersions(request);
       output.print(
           response.getVersionsList(), page -> page.table(table(response.getVersionsList())));
       response

@@ -81,14 +81,16 @@ public record Aggregation(
       Accuracy accuracy) {
     if (TraceQueryInput.isTraceql(query)) {
       QueryTraceMetricsResponse response =
-          client.traceMetrics(
-              QueryTraceMetricsRequest.newBuilder()
-                  .setQuery(query)
-                  .setRange(range)
-                  .setStepNanos(step.toNanos())
-                  .setExact(isExact)
-                  .setAccuracy(accuracy)
-                  .build());
+          client
+              .traceService()
+              .queryTraceMetrics(
+                  QueryTraceMetricsRequest.newBuilder()
+                      .setQuery(query)
+                      .setRange(range)
+                      .setStepNanos(step.toNanos())
+                      .setExact(isExact)
+                      .setAccuracy(accuracy)
+                      .build());
       List<Group> groups = response.getSeriesList().stream().map(Aggregation::group).toList();
       // A truncated query returns only exact steps. Without steps, it also returns the values that
       // more spans can only raise, such as a count, and omits the others, such as a mean.

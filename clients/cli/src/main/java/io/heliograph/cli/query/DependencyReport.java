@@ -28,13 +28,15 @@ public record DependencyReport(
    */
   public static DependencyReport fetch(HeliographClient client, RankStatementsRequest request) {
     GetDependencyResponse metrics =
-        client.dependency(
-            GetDependencyRequest.newBuilder()
-                .setName(request.getName())
-                .setType(request.getType())
-                .setRange(request.getRange())
-                .setEnvironment(request.getEnvironment())
-                .build());
+        client
+            .dependencyService()
+            .getDependency(
+                GetDependencyRequest.newBuilder()
+                    .setName(request.getName())
+                    .setType(request.getType())
+                    .setRange(request.getRange())
+                    .setEnvironment(request.getEnvironment())
+                    .build());
     GraphNode.Type type = metrics.getDependency().getNode().getType();
     GetQueueDelayRequest delayRequest =
         GetQueueDelayRequest.newBuilder()
@@ -44,9 +46,9 @@ public record DependencyReport(
             .build();
     return new DependencyReport(
         metrics,
-        client.statements(request.toBuilder().setType(type).build()),
+        client.dependencyService().rankStatements(request.toBuilder().setType(type).build()),
         type == GraphNode.Type.TYPE_MESSAGING
-            ? Optional.of(client.queueDelay(delayRequest))
+            ? Optional.of(client.dependencyService().getQueueDelay(delayRequest))
             : Optional.empty());
   }
 

@@ -103,7 +103,7 @@ final class AddShardsCommand extends ServerCommand {
     while (true) {
       // A new connection each time avoids the growing reconnection delay of a failed one.
       try (HeliographClient client = server.connect()) {
-        return client.changeShards(request).getMap();
+        return client.clusterService().changeShards(request).getMap();
       } catch (StatusRuntimeException e) {
         if (!TRANSIENT.contains(e.getStatus().getCode())
             || Duration.ofNanos(System.nanoTime() - startNanos).compareTo(wait) >= 0) {

@@ -38,7 +38,7 @@ final class RemoveShardsCommand extends ServerCommand {
               .addAllRemove(removed)
               .setDiscardData(isDiscarding)
               .build();
-      new ShardMapView(client.changeShards(request).getMap()).print(output);
+      new ShardMapView(client.clusterService().changeShards(request).getMap()).print(output);
       return ExitStatus.FOUND;
     }
   }

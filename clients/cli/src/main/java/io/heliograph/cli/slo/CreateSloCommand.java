@@ -125,14 +125,16 @@ final class CreateSloCommand extends ServerCommand {
     try (HeliographClient client = server.connect(author.name())) {
       Slo slo = SloNamespace.add(given, client);
       PreviewSloResponse preview =
-          client.previewSlo(PreviewSloRequest.newBuilder().setSlo(slo).build());
+          client.sloService().previewSlo(PreviewSloRequest.newBuilder().setSlo(slo).build());
       if (!isPreview) {
         var _ =
-            client.putDocument(
-                PutDocumentRequest.newBuilder()
-                    .setKey(DocumentKey.newBuilder().setKind("slo").setName(name))
-                    .setJson(Json.of(slo))
-                    .build());
+            client
+                .documentService()
+                .putDocument(
+                    PutDocumentRequest.newBuilder()
+                        .setKey(DocumentKey.newBuilder().setKind("slo").setName(name))
+                        .setJson(Json.of(slo))
+                        .build());
       }
       output.print(List.of(preview), page -> SloView.print(preview.getReport(), page));
       output.notices().print(isPreview ? "preview only; nothing was saved" : "created slo/" + name);

@@ -49,7 +49,7 @@ final class ImportSlosCommand extends ServerCommand {
               .setContent(ByteString.copyFrom(Files.readAllBytes(file))));
     }
     try (HeliographClient client = server.connect(author.name())) {
-      ImportSlosResponse result = client.importSlos(request.build());
+      ImportSlosResponse result = client.sloService().importSlos(request.build());
       output.print(result.getSlosList(), page -> page.table(SloView.imports(result.getSlosList())));
       result.getNoticesList().forEach(output.notices()::print);
       result.getErrorsList().forEach(error -> output.notices().print("not imported: " + error));

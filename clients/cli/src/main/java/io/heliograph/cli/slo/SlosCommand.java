@@ -85,12 +85,14 @@ public final class SlosCommand extends ServerCommand {
 
   private int list(HeliographClient client) {
     ListSlosResponse found =
-        client.slos(
-            ListSlosRequest.newBuilder()
-                .setEndUnixNano(range.range().getEndUnixNano())
-                .setService(service)
-                .setEnvironment(environment)
-                .build());
+        client
+            .sloService()
+            .listSlos(
+                ListSlosRequest.newBuilder()
+                    .setEndUnixNano(range.range().getEndUnixNano())
+                    .setService(service)
+                    .setEnvironment(environment)
+                    .build());
     output.print(found.getSlosList(), page -> SloView.list(found.getSlosList(), page));
     output.link(Link.to("slos"));
     return output.found(found.getSlosCount(), "no SLOs");
@@ -98,7 +100,9 @@ public final class SlosCommand extends ServerCommand {
 
   private int show(HeliographClient client) {
     GetSloResponse found =
-        client.slo(GetSloRequest.newBuilder().setName(name).setRange(range.range()).build());
+        client
+            .sloService()
+            .getSlo(GetSloRequest.newBuilder().setName(name).setRange(range.range()).build());
     output.link(Link.to("slos", name));
     if (isExplained) {
       return explain(client, found.getReport());
@@ -115,7 +119,7 @@ public final class SlosCommand extends ServerCommand {
           .print("nothing to explain: the SLO has no service, or no retained bad requests");
       return ExitStatus.NOT_FOUND;
     }
-    ExplainResponse response = client.explain(request.get());
+    ExplainResponse response = client.correlationService().explain(request.get());
     output.print(
         List.of(response), page -> ExplanationView.print(response, /* isOfSpans= */ true, page));
     output.quotingNotices().print(SloView.explained(report, request.get()));

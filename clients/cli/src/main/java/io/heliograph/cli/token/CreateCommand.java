@@ -88,7 +88,7 @@ final class CreateCommand extends ServerCommand {
             .setEndUnixNano(end())
             .build();
     try (HeliographClient client = server.connect()) {
-      CreateTokenResponse created = client.createToken(request);
+      CreateTokenResponse created = client.accessService().createToken(request);
 
       output.print(List.of(created), _ -> output.line(Formats.printable(created.getSecret())));
       Token token = created.getToken();

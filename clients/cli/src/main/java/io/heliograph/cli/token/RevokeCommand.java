@@ -39,7 +39,7 @@ final class RevokeCommand implements Callable<Integer> {
     }
     try (HeliographClient client = server.connect()) {
       RevokeTokenResponse response =
-          client.revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
+          client.accessService().revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
       Notices notices = new Notices(spec.commandLine().getErr());
       notices.print("token " + id + " is revoked");
       response.getWarningsList().forEach(notices::print);

@@ -101,7 +101,7 @@ final class Exporter {
     notices.print("counting the items");
     PlanExportRequest request =
         PlanExportRequest.newBuilder().setSelection(selection).setSliceItems(sliceItems).build();
-    PlanExportResponse plan = retries.run(() -> client.planExport(request));
+    PlanExportResponse plan = retries.run(() -> client.exportService().planExport(request));
     addWarnings(plan.getStatistics());
     return plan;
   }

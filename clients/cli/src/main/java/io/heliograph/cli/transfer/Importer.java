@@ -184,7 +184,7 @@ final class Importer {
       // A strong read of no data returns when all stores have indexed the acknowledged requests.
       TimeRange noData = TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(2).build();
       ListMetricsRequest request = ListMetricsRequest.newBuilder().setRange(noData).build();
-      var _ = retries.run(() -> target.reads.listMetrics(request));
+      var _ = retries.run(() -> target.reads.metricService().listMetrics(request));
       caughtUpNanos = System.nanoTime();
     }
     long dueNanos = startNanos + (long) (1e9 * batch.items() / itemsPerSecond);

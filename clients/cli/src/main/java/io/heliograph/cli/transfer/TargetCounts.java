@@ -25,12 +25,17 @@ public record TargetCounts(HeliographClient client) {
    */
   public long count(ExportSignal signal, String query, TimeRange range) {
     PlanExportResponse plan =
-        client.planExport(
-            PlanExportRequest.newBuilder()
-                .setSelection(
-                    ExportSelection.newBuilder().setSignal(signal).setQuery(query).setRange(range))
-                .setSliceItems(Integer.MAX_VALUE)
-                .build());
+        client
+            .exportService()
+            .planExport(
+                PlanExportRequest.newBuilder()
+                    .setSelection(
+                        ExportSelection.newBuilder()
+                            .setSignal(signal)
+                            .setQuery(query)
+                            .setRange(range))
+                    .setSliceItems(Integer.MAX_VALUE)
+                    .build());
     requireAllStored(plan.getStatistics());
     return plan.getItemCount();
   }

@@ -124,8 +124,10 @@ public final class IncidentView {
       page.list(alerts(incident.getAlertsList()));
     }
     GetIncidentTimelineResponse timeline =
-        client.incidentTimeline(
-            GetIncidentTimelineRequest.newBuilder().setId(incident.getId()).build());
+        client
+            .incidentService()
+            .getIncidentTimeline(
+                GetIncidentTimelineRequest.newBuilder().setId(incident.getId()).build());
     page.title("timeline");
     print(timeline, page);
   }
