@@ -35,7 +35,8 @@ public final class Cell {
         return 2;
       }
     }
-    return 1;
+    // Some emoji, such as U+2705, lie between narrow symbols.
+    return Character.isBmpCodePoint(codePoint) && Character.isEmojiPresentation(codePoint) ? 2 : 1;
   }
 
   /** Truncates {@code text} to at most {@code columns}, ending with an ellipsis if truncated. */

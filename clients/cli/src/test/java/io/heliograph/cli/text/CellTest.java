@@ -12,6 +12,7 @@ class CellTest {
     assertThat(Cell.columns("日本")).isEqualTo(4);
     assertThat(Cell.columns("e\u0301")).isEqualTo(1);
     assertThat(Cell.columns("🚀")).isEqualTo(2);
+    assertThat(Cell.columns("✅")).isEqualTo(2);
   }
 
   @Test
