@@ -232,7 +232,7 @@ class BodyTemplatesRandomizedTest {
   void commonWord_isFoundWithoutDecompressingItsLines() throws IOException {
     for (int row = 0; row < ROWS; row++) {
       bodies.add(
-          "order %x %s after %dms".formatted(row * 16 + 1, row % 2 == 0 ? "failed" : "sent", row)
+          "Orders#%x %s after %dms".formatted(row * 16 + 1, row % 2 == 0 ? "failed" : "sent", row)
               + " ".repeat(200));
     }
     for (Filter filter :

@@ -279,14 +279,19 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     if (!add(root.bytesDecoded, rawBytes, limit)) {
       throw exceeded("decoded size", HumanUnits.size(limit));
     }
-    HeldColumns.decoding(rawBytes);
     checkTime();
+  }
+
+  /** If the part exceeds the limit, the next column is refused. */
+  @Override
+  public void decodedPart(long rawBytes) {
+    root.bytesDecoded.addAndGet(rawBytes);
   }
 
   /** Work without a memory limit must not fail, and needs a bound of its own. */
   @Override
-  public void decoding(long rawBytes, long pageBytes) {
-    decoding(rawBytes);
+  public void holding(long rawBytes, long pageBytes) {
+    HeldColumns.decoding(rawBytes);
     if (limits.memoryBytes() < Long.MAX_VALUE) {
       root.largePages.decoding(pageBytes);
     }

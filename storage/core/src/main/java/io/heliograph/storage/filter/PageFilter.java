@@ -1,5 +1,7 @@
 package io.heliograph.storage.filter;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.budget.SearchBudget;
@@ -31,8 +33,7 @@ public final class PageFilter {
   private record Or(List<Node> parts) implements Node {}
 
   /**
-   * A text search among alternatives. The page may have been selected for another alternative, so
-   * the index is consulted before the strings are decoded.
+   * A text search among alternatives, or a negated one. It has not selected the page, so the index is consulted before the strings are decoded.
    */
   private record Guarded(Filter filter, Node part) implements Node {}
 
@@ -84,8 +85,8 @@ public final class PageFilter {
                   .map(part -> node(part, words, negated))
                   .toList());
       case Filter.Or or ->
-          new Or(or.parts().stream().map(part -> alternative(part, words, negated)).toList());
-      case Filter.Not not -> new Not(node(not.part(), negated, words));
+          new Or(alternatives(or).stream().map(part -> guarded(part, words, negated)).toList());
+      case Filter.Not not -> new Not(guarded(not.part(), negated, words));
       case Filter.Compare compare ->
           new Leaf(compare, ComparisonPredicates.of(compare.comparison(), compare.value()));
       case Filter.In in -> new Leaf(in, ComparisonPredicates.AnyOf.of(in.values()));
@@ -99,7 +100,23 @@ public final class PageFilter {
     };
   }
 
-  private static Node alternative(Filter part, WordMatcher words, WordMatcher negated) {
+  /** Joins the IDs of each field, so that a list of 100 reads its columns once. */
+  private static List<Filter> alternatives(Filter.Or or) {
+    Map<Field, List<Value>> ids = new LinkedHashMap<>();
+    List<Filter> parts = new ArrayList<>();
+    for (Filter part : or.parts()) {
+      if (part instanceof Filter.Compare(Field field, Filter.Comparison comparison, Value.Binary id)
+          && comparison == Filter.Comparison.EQUAL) {
+        ids.computeIfAbsent(field, _ -> new ArrayList<>()).add(id);
+      } else {
+        parts.add(part);
+      }
+    }
+    ids.forEach((field, values) -> parts.add(new Filter.In(field, values)));
+    return parts;
+  }
+
+  private static Node guarded(Filter part, WordMatcher words, WordMatcher negated) {
     return effort(part) >= TEXT_SEARCH_EFFORT
         ? new Guarded(part, node(part, words, negated))
         : node(part, words, negated);
@@ -261,7 +278,7 @@ public final class PageFilter {
     BytesColumn column = values.column();
     return switch (values.type()) {
       case BYTES ->
-          isDense(wanted, column)
+          isDense(wanted, column, column.entryCount())
               ? column.in(TextScan.entries(column, test::binary, budget), wanted)
               : TextScan.values(column, wanted, test::binary);
       case ARRAY -> {
@@ -284,23 +301,23 @@ public final class PageFilter {
       TextScan.BytesPredicate test,
       RowSet wanted,
       SearchBudget budget) {
-    return isDense(wanted, column)
+    return isDense(wanted, column, column.entryCount())
         ? column.in(TextScan.entriesWithAny(required, column, test, budget), wanted)
         : TextScan.values(column, wanted, TextScan.withAny(required, test));
   }
 
   private static RowSet texts(
       BytesColumn column, ValuePredicate test, RowSet wanted, SearchBudget budget) {
-    return isDense(wanted, column)
+    return isDense(wanted, column, test.entriesRead(column))
         ? column.in(test.texts(column, budget), wanted)
         : TextScan.values(column, wanted, test::text);
   }
 
-  /** Whether a search through all entries costs less than testing the wanted values. */
-  private static boolean isDense(RowSet wanted, BytesColumn column) {
+  /** Whether a search through that many entries costs less than testing the wanted values. */
+  private static boolean isDense(RowSet wanted, BytesColumn column, int entries) {
     int entriesPerTest =
         column.hasCompressedParts() ? COMPRESSED_ENTRIES_PER_SINGLE_TEST : ENTRIES_PER_SINGLE_TEST;
-    return wanted.count() >= column.entryCount() / entriesPerTest;
+    return wanted.count() >= entries / entriesPerTest;
   }
 
   private static RowSet constant(int count, boolean all) {

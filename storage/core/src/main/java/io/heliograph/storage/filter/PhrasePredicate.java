@@ -1,5 +1,8 @@
 package io.heliograph.storage.filter;
 
+import static java.util.stream.Collectors.joining;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.jspecify.annotations.Nullable;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.budget.SearchBudget;
@@ -26,6 +29,12 @@ final class PhrasePredicate
   /** Whether no word can be, or be part of, a word with a variable or a UUID. */
   private final boolean ignoresVariables;
 
+  /** One for each word; none unless the text is ASCII. */
+  private final WordNeighbours[] neighbours;
+
+  /** A phrase of constant ASCII words as it is usually written, with single spaces; else null. */
+  private final @Nullable WordNeighbours spaced;
+
   private long state;
   private boolean matched;
 
@@ -41,7 +50,19 @@ final class PhrasePredicate
     this.lastIsPrefix = lastIsPrefix;
     this.includesEscaped = includesEscaped;
     this.search = WordSearch.of(words);
-    this.ignoresVariables = !lastIsPrefix && words.stream().allMatch(PhrasePredicate::isConstant);
+    byte[] last = words.getLast().unsafeArray();
+    this.ignoresVariables =
+        !(lastIsPrefix && TextTemplate.isHex(last[last.length - 1]))
+            && words.stream().allMatch(PhrasePredicate::isConstant);
+    this.neighbours =
+        IntStream.range(0, decodesLetters ? 0 : words.size())
+            .mapToObj(i -> new WordNeighbours(words.get(i).toArray(), isPrefix(i), ignoresVariables))
+            .toArray(WordNeighbours[]::new);
+    this.spaced =
+        neighbours.length > 1 && ignoresVariables
+            ? new WordNeighbours(
+                words.stream().map(Bytes::utf8).collect(joining(" ")).getBytes(UTF_8), lastIsPrefix, true)
+            : null;
     this.lastWordBit = 1L << (words.size() - 1);
   }
 
@@ -52,6 +73,23 @@ final class PhrasePredicate
 
   @Override
   public boolean text(byte[] data, int offset, int length) {
+    TemplateMatch match = byNeighbours(data, offset, offset + length);
+    return match == TemplateMatch.SOME ? tokenized(data, offset, length) : match == TemplateMatch.ALL;
+  }
+
+  /** Neighbours rule out a phrase that lacks a word, but confirm only its usual spelling. */
+  private TemplateMatch byNeighbours(byte[] data, int from, int to) {
+    if (spaced != null && spaced.find(data, from, to) == TemplateMatch.ALL) {
+      return TemplateMatch.ALL;
+    }
+    TemplateMatch match = neighbours.length == 1 ? TemplateMatch.ALL : TemplateMatch.SOME;
+    for (int i = 0; i < neighbours.length && match != TemplateMatch.NONE; i++) {
+      match = match.and(neighbours[i].find(data, from, to));
+    }
+    return match;
+  }
+
+  private boolean tokenized(byte[] data, int offset, int length) {
     return hasWords(data, offset, length)
         || (decodesLetters
             && EscapedLetters.decode(data, offset, offset + length)
@@ -60,14 +98,23 @@ final class PhrasePredicate
   }
 
   private boolean hasWords(byte[] data, int offset, int length) {
-    state = 0;
-    matched = false;
-    tokenizer.tokenize(data, offset, length, this);
-    if (!matched && includesEscaped) {
+    if (!hasWordsAsWritten(data, offset, length) && includesEscaped) {
       state = 0;
       tokenizer.tokenizeUnescaped(data, offset, length, this);
     }
     return matched;
+  }
+
+  private boolean hasWordsAsWritten(byte[] data, int offset, int length) {
+    state = 0;
+    matched = false;
+    tokenizer.tokenize(data, offset, length, this);
+    return matched;
+  }
+
+  @Override
+  public int entriesRead(BytesColumn column) {
+    return ignoresVariables && !decodesLetters ? column.exampleCount() : column.entryCount();
   }
 
   @Override
@@ -85,21 +132,23 @@ final class PhrasePredicate
   }
 
   /**
-   * A word with a variable has a digit, so it is none of the wanted words. But a variable can also
-   * be part of an escape or a colour code: {@code %20order} has the word order, and {@code
-   * %41order} has not.
+   * A word with a variable has a digit, so it is none of the wanted words. The example therefore
+   * decides, unless a variable can be part of a colour code or an escape.
    */
   @Override
   public TemplateMatch ofTemplate(byte[] data, int offset, int length, TemplateMatch contained) {
-    for (int at = offset; at < offset + length; at++) {
-      if (!ignoresVariables
-          || data[at] <= 0
-          || data[at] == TerminalSequence.ESCAPE
-          || Escapes.mayStart(data[at])) {
-        return TemplateMatch.SOME;
-      }
+    if (!ignoresVariables) {
+      return TemplateMatch.SOME;
     }
-    return text(data, offset, length) ? TemplateMatch.ALL : TemplateMatch.NONE;
+    int end = offset + length;
+    TemplateMatch match = byNeighbours(data, offset, end);
+    if (match != TemplateMatch.SOME || VisibleText.hides(data, offset, end)) {
+      return match;
+    }
+    if (WordNeighbours.hasVariableEscape(data, offset, end)) {
+      return hasWordsAsWritten(data, offset, length) ? TemplateMatch.ALL : TemplateMatch.SOME;
+    }
+    return tokenized(data, offset, length) ? TemplateMatch.ALL : TemplateMatch.NONE;
   }
 
   private static boolean isConstant(Bytes word) {
@@ -122,10 +171,13 @@ final class PhrasePredicate
     matched |= (state & lastWordBit) != 0;
   }
 
+  private boolean isPrefix(int i) {
+    return lastIsPrefix && i == words.size() - 1;
+  }
+
   private boolean isWord(int i, byte[] buffer, int offset, int length) {
     Bytes word = words.get(i);
-    boolean isPrefix = lastIsPrefix && i == words.size() - 1;
-    return isPrefix
+    return isPrefix(i)
         ? length >= word.length() && word.contentEquals(buffer, offset, word.length())
         : word.contentEquals(buffer, offset, length);
   }

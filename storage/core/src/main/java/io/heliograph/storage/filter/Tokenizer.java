@@ -75,6 +75,11 @@ public final class Tokenizer {
     return KINDS[letter & 0xff];
   }
 
+  /** Whether a byte is an ASCII letter, digit or underscore. */
+  static boolean isAsciiWordPart(byte letter) {
+    return (kind(letter) & WORD) != 0;
+  }
+
   /** Passes the words of {@code text[offset, offset + length)} to {@code sink}. */
   public void tokenize(byte[] text, int offset, int length, TokenSink sink) {
     if (VisibleText.isPlain(text, offset, offset + length)) {
@@ -174,7 +179,7 @@ public final class Tokenizer {
     }
     int at = from;
     while (at < end) {
-      if ((kind(text[at]) & WORD) != 0) {
+      if (isAsciiWordPart(text[at])) {
         at++;
       } else if (text[at] >= 0) {
         if (!joinsDigits(text, at, from, end)) {

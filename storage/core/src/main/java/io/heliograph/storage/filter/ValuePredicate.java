@@ -22,6 +22,11 @@ public interface ValuePredicate {
     return TextScan.entries(column, this::text, budget);
   }
 
+  /** About how many entries {@link #texts} reads: fewer than all if templates decide. */
+  default int entriesRead(BytesColumn column) {
+    return column.entryCount();
+  }
+
   default boolean binary(byte[] data, int offset, int length) {
     return false;
   }

@@ -25,6 +25,9 @@ final class WordSearch {
   private static final String CAPITAL_I_AND_DOT = "I\u0307";
   private static final String KELVIN_SIGN = "\u212a";
 
+  private static final List<ByteSearch> HIDDEN =
+      List.of(ByteSearch.of("\0", false), ByteSearch.of("\u001b", false));
+
   /** A string with the words contains one of these. If empty, no string can be ruled out. */
   private final List<ByteSearch> forms;
 
@@ -90,7 +93,8 @@ final class WordSearch {
     RowSet found = TextScan.entriesWithAny(forms, column, test, budget);
     if (VisibleText.hides(examples, 0, end)) {
       found.or(
-          TextScan.entries(
+          TextScan.entriesWithAny(
+              HIDDEN,
               column,
               (data, offset, length) ->
                   VisibleText.hidesWithinWord(data, offset, offset + length)

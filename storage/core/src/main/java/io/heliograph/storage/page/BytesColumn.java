@@ -147,7 +147,14 @@ public final class BytesColumn {
    * Returns a view for another thread, after {@link #decompress}. This instance must not be read.
    */
   BytesColumn view() {
-    return references == null ? this : withReferences(references.view());
+    return new BytesColumn(
+        data.view(),
+        offsets,
+        width,
+        entryCount,
+        entries,
+        references == null ? null : references.view(),
+        count);
   }
 
   /** Whether reading only some entries may save the decompression of others. */
@@ -155,9 +162,9 @@ public final class BytesColumn {
     return data.hasUnreadParts();
   }
 
-  /** Passes the length of each part that is decompressed from now on to a listener. */
-  void onDecompression(IntConsumer partLengths) {
-    data.onRead(partLengths);
+  /** See {@link EntryBytes#onRead}. */
+  int onDecompression(IntConsumer partLengths) {
+    return data.onRead(partLengths);
   }
 
   /** Number of values. */

@@ -1,6 +1,6 @@
 package io.heliograph.storage.page;
 
-/** Receives the cost of reading a page, before the bytes are decoded. */
+/** Receives the cost of reading a page. */
 @FunctionalInterface
 public interface DecodeMeter {
 
@@ -8,18 +8,20 @@ public interface DecodeMeter {
   DecodeMeter NONE = bytes -> {};
 
   /**
-   * Called before bytes of a column are decoded.
+   * Called when a column is opened, and may refuse it.
    *
-   * @param rawBytes their length after decompression
+   * @param rawBytes its length after decompression, without the parts that are decoded on demand
    */
   void decoding(long rawBytes);
 
+  /** Called for each such part. It must not fail, because any access to a value can decode one. */
+  default void decodedPart(long rawBytes) {}
+
   /**
-   * The same, for a meter that also needs the memory of the whole page.
+   * Called before a column is read, for a meter that reserves memory.
    *
-   * @param pageBytes the length of the page's directory and of all decoded columns, with this one
+   * @param rawBytes the whole column's length after decompression
+   * @param pageBytes the length of the page's directory and of all open columns, with this one
    */
-  default void decoding(long rawBytes, long pageBytes) {
-    decoding(rawBytes);
-  }
+  default void holding(long rawBytes, long pageBytes) {}
 }

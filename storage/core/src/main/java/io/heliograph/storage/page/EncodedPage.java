@@ -243,21 +243,31 @@ public final class EncodedPage implements PageReader {
   }
 
   private Object load(Column column) {
-    meter.decoding(column.entry().rawBytes(), decodedBytes + column.entry().rawBytes());
-    decodedBytes += column.entry().rawBytes();
+    long rawBytes = column.entry().rawBytes();
+    meter.holding(rawBytes, decodedBytes + rawBytes);
     Object ahead = prefetch == null ? null : prefetch.decoded().getAndSet(column.place(), TAKEN);
-    ColumnCache.Key key = key(column);
-    if (cache.find(key) instanceof SharedColumn cached) {
-      return cached.forReader();
+    Object loaded =
+        cache.find(key(column)) instanceof SharedColumn cached
+            ? cached.forReader()
+            : loadAfterMiss(column, ahead);
+    long unreadBytes = 0;
+    if (loaded instanceof BytesColumn bytes && bytes.hasCompressedParts()) {
+      unreadBytes = bytes.onDecompression(meter::decodedPart);
     }
+    meter.decoding(Math.max(0, rawBytes - unreadBytes));
+    decodedBytes += rawBytes;
+    return loaded;
+  }
+
+  private Object loadAfterMiss(Column column, @Nullable Object ahead) {
+    ColumnCache.Key key = key(column);
     long rawBytes = column.entry().rawBytes();
     boolean isPaced = column.entry().storedBytes() > UNPACED_BYTES_MAX;
+    boolean isAdmitted = isPaced ? cache.admitsPaced(key, rawBytes) : cache.admits(key, rawBytes);
     Object loaded =
-        (isPaced ? cache.admitsPaced(key, rawBytes) : cache.admits(key, rawBytes))
-            ? loadIntoCache(column, key).forReader()
-            : loadUncached(column, ahead);
-    if (loaded instanceof BytesColumn bytes && bytes.hasCompressedParts()) {
-      bytes.onDecompression(cache::decoded);
+        isAdmitted ? loadIntoCache(column, key).forReader() : loadUncached(column, ahead);
+    if (!isAdmitted && loaded instanceof BytesColumn bytes && bytes.hasCompressedParts()) {
+      var _ = bytes.onDecompression(cache::decoded);
     } else if (isPaced) {
       cache.decoded(rawBytes);
     }

@@ -1,5 +1,14 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.storage.attribute.Values;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.regex.Pattern;
+import io.heliograph.testkit.Rounds;
+import io.heliograph.base.text.Escapes;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.encoding.Bytes;
@@ -55,6 +64,102 @@ class WordSearchTest {
       }
       assertThat(found(wanted, texts)).as("%s in %s", wanted, texts).isEqualTo(expected);
     }
+  }
+
+  /** Words, and what can join, split or hide them. */
+  private static final List<String> PIECES =
+      List.of(
+          ("order|Order|accepted|pted|face|ms|m|n|k8s|1|5|20|41|1.5|abcdef12|_| | | |.|-|#|#0|12|%|^"
+                  + "|^[|\\|\\u00|1b|e9|[|;|(|=|\u001b|\u001b[|\0|é|\u0301|\u0338|\u212a|本"
+                  + "|abcdef12-face-face-face-0123456789ab")
+              .split("\\|"));
+
+  private static String pieces(SplittableRandom random, int countMax) {
+    return IntStream.range(0, random.nextInt(1, countMax + 1))
+        .mapToObj(_ -> PIECES.get(random.nextInt(PIECES.size())))
+        .collect(Collectors.joining());
+  }
+
+  /** The definition of a match, by the tokenizer alone. */
+  private static boolean hasWords(String text, String wanted, boolean isPrefix, boolean escapes) {
+    byte[] utf8 = text.getBytes(UTF_8);
+    byte[] visible = VisibleText.of(utf8, 0, utf8.length);
+    String phrase = joined(words(wanted)) + (isPrefix ? "" : " ");
+    Bytes blanked = Bytes.copyOf(Escapes.blanked(visible, 0, visible.length));
+    return (joined(words(text)) + " ").contains(phrase)
+        || (escapes && (joined(new Tokenizer().words(blanked)) + " ").contains(phrase));
+  }
+
+  private static String joined(List<Bytes> words) {
+    return words.stream().map(word -> " " + word.utf8()).collect(Collectors.joining());
+  }
+
+  @Test
+  void neighbours_and_templates_agree_with_the_tokenizer() {
+    SplittableRandom random = Seeds.random("WordSearchTest.neighbours");
+    Pattern variable = Pattern.compile("[a-f]*[0-9][0-9a-f]*");
+    List<String> values = List.of("1", "20", "41", "12", "20acce", "1b", "0a", "1face", "00e9");
+    for (int round = 0; round < Rounds.of(20_000, 2_000_000); round++) {
+      String wanted = pieces(random, 3).replaceAll("[^ -~]", "");
+      if (words(wanted).isEmpty()) {
+        continue;
+      }
+      boolean isPrefix = random.nextInt(4) == 0;
+      boolean escapes = random.nextInt(4) > 0;
+      PhrasePredicate test = (PhrasePredicate) TextPredicates.phrase(wanted, isPrefix, escapes);
+      String text = pieces(random, 3) + (random.nextInt(4) > 0 ? wanted : "") + pieces(random, 2);
+      byte[] utf8 = text.getBytes(UTF_8);
+      boolean expected = hasWords(text, wanted, isPrefix, escapes);
+      assertThat(test.text(utf8, 0, utf8.length)).as("%s in %s", wanted, text).isEqualTo(expected);
+
+      String other = variable.matcher(text).replaceAll(_ -> values.get(random.nextInt(9)));
+      byte[] example = other.getBytes(UTF_8);
+      assertThat(test.ofTemplate(example, 0, example.length, TemplateMatch.SOME))
+          .as("%s in %s, by %s", wanted, text, other)
+          .isNotEqualTo(expected ? TemplateMatch.NONE : TemplateMatch.ALL);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "seat, Service#532 seat 50%, ALL",
+    "seat, Service#532 seats 50%, NONE",
+    "seat, '\u001b[32mINFO\u001b[0m  Börse seat 1', ALL",
+    "seat, Börse seats 1, NONE",
+    "seat, 1 failed\\nSeat, ALL",
+    "seat, %20seat, SOME",
+    "seat*, Service#532 seats, ALL",
+    "seat request, Service#532 seat request, ALL",
+    "seat request, Service#532 seat requests, NONE",
+  })
+  void example_decides_unless_an_escape_can_touch_the_word(
+      String wanted, String example, TemplateMatch expected) {
+    byte[] utf8 = example.getBytes(UTF_8);
+    var test = (PhrasePredicate) TextPredicates.phrase(wanted, wanted.endsWith("*"), true);
+    assertThat(test.ofTemplate(utf8, 0, utf8.length, TemplateMatch.ALL)).isEqualTo(expected);
+  }
+
+  @Test
+  void alternative_ids_read_their_column_once() {
+    Field id = Field.intrinsic("id");
+    List<Filter> ids =
+        IntStream.range(0, 100).mapToObj(i -> Filter.equal(id, Value.of(Bytes.utf8("" + i)))).toList();
+    List<Field> resolved = new ArrayList<>();
+    ColumnResolver page =
+        new ColumnResolver() {
+          @Override
+          public int rowCount() {
+            return 1;
+          }
+
+          @Override
+          public List<Values> resolve(Field field) {
+            resolved.add(field);
+            return List.of();
+          }
+        };
+    assertThat(PageFilter.compile(new Filter.Or(ids)).evaluate(page, budget).isEmpty()).isTrue();
+    assertThat(resolved).containsExactly(id);
   }
 
   private static String text(SplittableRandom random, int length) {

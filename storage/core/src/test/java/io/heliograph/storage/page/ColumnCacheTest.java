@@ -1,5 +1,10 @@
 package io.heliograph.storage.page;
 
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,6 +82,30 @@ class ColumnCacheTest {
 
     assertThat(admittedAtSecondRead(page, reader -> reader.bytes(NAME).data())).isBetween(8L, 10L);
     assertThat(admittedAtSecondRead(page, reader -> reader.bytes(NAME).at(0))).isBetween(2L, 4L);
+  }
+
+  @Test
+  void reader_is_charged_for_the_parts_that_it_reads_with_and_without_the_cache() throws IOException {
+    Random random = new Random(1);
+    byte[] page =
+        page(
+            6_000,
+            builder -> builder.bytes(NAME).add(Bytes.utf8(("" + random.nextLong()).repeat(5))));
+    ColumnCache large = new ColumnCache(1L << 30);
+    try (ReadableFile file = file("parts", page)) {
+      Set<List<Long>> charges = new HashSet<>();
+      for (int read = 0; read < 3; read++) {
+        SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1 << 30), () -> 0);
+        BytesColumn names = EncodedPage.open(file, 0, page.length, budget, large).bytes(NAME);
+        var _ = names.at(0);
+        long ofOne = budget.statistics().bytesDecoded();
+        assertThat(ofOne).isLessThan(names.data().length / 3);
+        assertThat(budget.statistics().bytesDecoded()).isEqualTo(names.data().length);
+        charges.add(List.of(ofOne, budget.statistics().bytesDecoded()));
+      }
+      assertThat(large.hits()).isEqualTo(2);
+      assertThat(charges).hasSize(1);
+    }
   }
 
   /** Reads the only column of many copies of a page twice, and counts the cached columns. */

@@ -18,11 +18,15 @@ public final class EntryBytes {
 
   private final int length;
 
-  /** The stored parts that were not read yet, one for each {@link #partLength} bytes. */
+  /** One stored part for each {@link #partLength} bytes; null once it is decoded. */
   private final @Nullable SectionReader[] parts;
 
   private final int partLength;
-  private int unread;
+
+  /** The parts that this reader has asked for. In a {@link #view}, the others are decoded too. */
+  private final boolean[] isRead;
+
+  private int unreadBytes;
   private IntConsumer listener = _ -> {};
 
   /**
@@ -44,17 +48,27 @@ public final class EntryBytes {
     this.content = content;
     this.parts = parts;
     this.partLength = partLength;
-    this.unread = parts.length;
+    this.isRead = new boolean[parts.length];
+    this.unreadBytes = parts.length == 0 ? 0 : length;
   }
 
-  /** Whether some parts are not decoded yet. */
+  /**
+   * Returns the bytes for another reader, after {@link #all}. It reports the parts that it reads, so
+   * that a query has the same cost in its limits with and without the cache.
+   */
+  public EntryBytes view() {
+    return parts.length == 0 ? this : new EntryBytes(content, length, partLength, parts);
+  }
+
+  /** Whether some parts are not read yet. */
   public boolean hasUnreadParts() {
-    return unread > 0;
+    return unreadBytes > 0;
   }
 
-  /** Passes the length of each part that is decoded from now on to a listener. */
-  public void onRead(IntConsumer partLengths) {
-    listener = partLengths;
+  /** Adds a listener for the length of each part that is read, and returns the unread bytes. */
+  public int onRead(IntConsumer partLengths) {
+    listener = listener.andThen(partLengths);
+    return unreadBytes;
   }
 
   /** All bytes; read-only. */
@@ -64,7 +78,7 @@ public final class EntryBytes {
 
   /** The same array, in which at least {@code [from, to)} is decoded. */
   public byte[] with(int from, int to) {
-    if (unread > 0 && content.length < length) {
+    if (unreadBytes > 0 && content.length < length) {
       content = Arrays.copyOf(content, length);
     }
     return decoded(from, to);
@@ -80,7 +94,7 @@ public final class EntryBytes {
   }
 
   private byte[] decoded(int from, int to) {
-    if (unread > 0 && from < to) {
+    if (unreadBytes > 0 && from < to) {
       int last = (to - 1) / partLength;
       for (int part = from / partLength; part <= last; part++) {
         read(part);
@@ -90,13 +104,16 @@ public final class EntryBytes {
   }
 
   private void read(int part) {
-    SectionReader stored = parts[part];
-    if (stored != null) {
+    if (!isRead[part]) {
       int start = part * partLength;
       int size = Math.min(partLength, length - start);
-      stored.read(content, start, size);
-      parts[part] = null;
-      unread--;
+      SectionReader stored = parts[part];
+      if (stored != null) {
+        stored.read(content, start, size);
+        parts[part] = null;
+      }
+      isRead[part] = true;
+      unreadBytes -= size;
       listener.accept(size);
     }
   }
