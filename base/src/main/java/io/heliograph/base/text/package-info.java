@@ -1,7 +1,8 @@
 /**
- * The syntax of log lines on which redaction and search must agree: {@link
- * io.heliograph.base.text.Escapes escaped separators} and {@link io.heliograph.base.text.FixFields
- * FIX messages}. Readers are confined to one thread.
+ * The syntax of log lines on which redaction, search and LogQL must agree: {@link
+ * io.heliograph.base.text.Escapes escaped separators}, {@link io.heliograph.base.text.JsonCursor
+ * JSON}, {@link io.heliograph.base.text.LogfmtCursor logfmt} and {@link
+ * io.heliograph.base.text.FixFields FIX messages}. Readers are confined to one thread.
  */
 @NullMarked
 package io.heliograph.base.text;

@@ -46,7 +46,7 @@ public final class BodyFieldReader {
       return;
     }
     if (JsonFields.begins(source, offset, end)) {
-      json.value(source, offset, end, 0, 0);
+      json.read(source, offset, end, 0, 0);
     } else {
       logfmt.read(source, offset, end);
     }

@@ -2,7 +2,7 @@ package io.heliograph.logindex.body;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.text.FixFields;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 
 /** Finds the values of a tag in the FIX messages of a string. Confined to one thread. */
 final class FixValues {

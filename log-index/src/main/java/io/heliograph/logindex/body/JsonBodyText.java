@@ -1,7 +1,7 @@
 package io.heliograph.logindex.body;
 
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import java.util.HexFormat;
 
 /** Handles quoted strings in JSON and logfmt. */

@@ -1,7 +1,10 @@
 package io.heliograph.logindex.body;
 
+import org.jspecify.annotations.Nullable;
+import io.heliograph.base.text.JsonCursor.Kind;
+import io.heliograph.base.text.JsonCursor;
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 
 /**
  * Finds the values at a path in JSON. Malformed or truncated input is read up to the error. Each
@@ -13,11 +16,15 @@ public final class JsonFields {
   /** Maximum nesting depth. Deeper input is treated as malformed. */
   private static final int DEPTH_MAX = 64;
 
-  private static final int CORRUPT = -1;
-
   private final BodyPath path;
   private final ValueSink sink;
   private final FixValues fix;
+  private final JsonCursor cursor = new JsonCursor();
+
+  /** Reads the JSON inside a string, while {@link #cursor} keeps its place. */
+  private @Nullable JsonFields inner;
+
+  private byte[] source = new byte[0];
 
   JsonFields(BodyPath path, ValueSink sink) {
     this.path = path;
@@ -28,13 +35,13 @@ public final class JsonFields {
   /** Whether a JSON object, possibly in arrays, starts at {@code from}. A bracket is not enough. */
   public static boolean begins(byte[] text, int from, int end) {
     int at = from;
-    while (at < end && (text[at] == '[' || isSpace(text[at]))) {
+    while (at < end && (text[at] == '[' || JsonCursor.isSpace(text[at]))) {
       at++;
     }
     if (at == end || text[at] != '{') {
       return false;
     }
-    int next = space(text, at + 1, end);
+    int next = JsonCursor.afterSpace(text, at + 1, end);
     return next < end && (text[next] == '"' || text[next] == '}');
   }
 
@@ -42,45 +49,40 @@ public final class JsonFields {
    * Reads the value at {@code from}.
    *
    * @param position the position in the path reached by the enclosing keys
-   * @return the end of the value, or a negative number if it is malformed
+   * @return the end of the value, or {@code end} if it is malformed
    */
-  int value(byte[] text, int from, int end, int position, int depth) {
-    int at = space(text, from, end);
-    if (at == end || depth > DEPTH_MAX) {
-      return CORRUPT;
-    }
-    if (position == BodyPath.ELSEWHERE) {
-      return skip(text, at, end);
-    }
-    return switch (text[at]) {
-      case '{' ->
-          path.endsAt(position) ? map(text, at, end) : object(text, at, end, position, depth);
-      case '[' -> array(text, at, end, position, depth);
-      case '"' -> string(text, at, end, position, depth);
-      default -> scalar(text, at, end, position);
-    };
+  int read(byte[] text, int from, int end, int position, int depth) {
+    source = text;
+    cursor.begin(text, from, end);
+    value(position, depth);
+    return cursor.position();
   }
 
-  private int map(byte[] text, int from, int end) {
-    sink.other();
-    return skip(text, from, end);
+  private void value(int position, int depth) {
+    Kind kind = cursor.kind();
+    if (depth > DEPTH_MAX) {
+      cursor.markMalformed();
+    } else if (position == BodyPath.ELSEWHERE) {
+      cursor.skipUnchecked();
+    } else if (kind == Kind.OBJECT && path.endsAt(position)) {
+      sink.other();
+      cursor.skipUnchecked();
+    } else if (cursor.accept('{')) {
+      object(position, depth);
+    } else if (cursor.accept('[')) {
+      array(position, depth);
+    } else if (kind != Kind.STRING) {
+      scalar(position);
+    } else if (cursor.scalar()) {
+      text(source, cursor.start(), cursor.stop(), position, depth);
+    }
   }
 
-  private int object(byte[] text, int from, int end, int position, int depth) {
-    int at = space(text, from + 1, end);
-    while (at < end && text[at] == '"') {
-      int keyEnd = EscapedText.closingQuote(text, at + 1, end);
-      int colon = keyEnd < 0 ? end : space(text, keyEnd + 1, end);
-      if (colon == end || text[colon] != ':') {
-        return CORRUPT;
-      }
-      at = value(text, colon + 1, end, afterKey(position, text, at + 1, keyEnd), depth + 1);
-      at = at < 0 ? end : space(text, at, end);
-      if (at < end && text[at] == ',') {
-        at = space(text, at + 1, end);
-      }
+  private void object(int position, int depth) {
+    while (!cursor.accept('}') && cursor.key()) {
+      value(afterKey(position, source, cursor.start(), cursor.stop()), depth + 1);
+      var _ = cursor.accept(',');
     }
-    return at < end && text[at] == '}' ? at + 1 : CORRUPT;
   }
 
   private int afterKey(int position, byte[] text, int from, int to) {
@@ -91,32 +93,17 @@ public final class JsonFields {
     return path.after(position, key.unsafeArray(), 0, key.length());
   }
 
-  private int array(byte[] text, int from, int end, int position, int depth) {
-    int at = space(text, from + 1, end);
-    if (at < end && text[at] == ']') {
-      if (path.endsAt(position)) {
-        sink.other();
+  private void array(int position, int depth) {
+    if (!cursor.accept(']')) {
+      do {
+        value(position, depth + 1);
+      } while (cursor.accept(','));
+      if (!cursor.accept(']')) {
+        cursor.markMalformed();
       }
-      return at + 1;
+    } else if (path.endsAt(position)) {
+      sink.other();
     }
-    while (at < end) {
-      at = value(text, at, end, position, depth + 1);
-      at = at < 0 ? end : space(text, at, end);
-      if (at == end || text[at] != ',') {
-        break;
-      }
-      at++;
-    }
-    return at < end && text[at] == ']' ? at + 1 : CORRUPT;
-  }
-
-  private int string(byte[] text, int from, int end, int position, int depth) {
-    int close = EscapedText.closingQuote(text, from + 1, end);
-    if (close < 0) {
-      return CORRUPT;
-    }
-    text(text, from + 1, close, position, depth);
-    return close + 1;
   }
 
   /** Reads the content of a string. */
@@ -134,60 +121,16 @@ public final class JsonFields {
     if (path.endsAt(position)) {
       sink.text(text, from, to - from);
     } else if (!fix.read(text, from, to, position) && begins(text, from, to)) {
-      value(text, from, to, position, depth + 1);
+      inner = inner == null ? new JsonFields(path, sink) : inner;
+      inner.read(text, from, to, position, depth + 1);
     }
   }
 
-  private int scalar(byte[] text, int from, int end, int position) {
-    int to = scalarEnd(text, from, end);
-    boolean isRead = !path.endsAt(position) || Scalars.read(text, from, to, sink);
-    return isRead && to > from ? to : CORRUPT;
-  }
-
-  private static int scalarEnd(byte[] text, int from, int end) {
-    int at = from;
-    while (at < end && text[at] > ' ' && ",]}:\"".indexOf(text[at]) < 0) {
-      at++;
+  private void scalar(int position) {
+    cursor.word();
+    if (cursor.stop() == cursor.start()
+        || (path.endsAt(position) && !Scalars.read(source, cursor.start(), cursor.stop(), sink))) {
+      cursor.markMalformed();
     }
-    return at;
-  }
-
-  /* Skips a value by counting brackets, without validating it. */
-  static int skip(byte[] text, int from, int end) {
-    int nesting = 0;
-    int at = from;
-    do {
-      switch (text[at]) {
-        case '"' -> {
-          int close = EscapedText.closingQuote(text, at + 1, end);
-          if (close < 0) {
-            return CORRUPT;
-          }
-          at = close + 1;
-        }
-        case '{', '[' -> {
-          nesting++;
-          at++;
-        }
-        case '}', ']' -> {
-          nesting--;
-          at++;
-        }
-        default -> at = nesting > 0 ? at + 1 : Math.max(at + 1, scalarEnd(text, at, end));
-      }
-    } while (nesting > 0 && at < end);
-    return nesting == 0 ? at : CORRUPT;
-  }
-
-  static int space(byte[] text, int from, int end) {
-    int at = from;
-    while (at < end && isSpace(text[at])) {
-      at++;
-    }
-    return at;
-  }
-
-  public static boolean isSpace(byte character) {
-    return character >= 0 && character <= ' ';
   }
 }

@@ -1,7 +1,9 @@
 package io.heliograph.logindex.body;
 
+import static io.heliograph.base.text.JsonCursor.afterSpace;
+import io.heliograph.base.text.JsonCursor;
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 
 /** Detects the log level of a JSON object: a string or number under a known level key. */
@@ -28,29 +30,30 @@ public final class JsonLevel {
   private static int of(
       byte[] text, int from, int headEnd, int to, boolean isOutermost, FormatLevel format) {
     int end = headEnd;
-    int at = from + 1;
-    while (at < end) {
-      int key = JsonFields.space(text, at, end);
-      int keyEnd =
-          key < end && text[key] == '"' ? EscapedText.closingQuote(text, key + 1, end) : -1;
-      int colon = keyEnd < 0 ? end : JsonFields.space(text, keyEnd + 1, end);
-      int value = colon < end ? JsonFields.space(text, colon + 1, end) : end;
-      if (value >= end || text[colon] != ':') {
-        break;
-      }
-      boolean hasLevel = format.key(text, key + 1, keyEnd);
+    JsonCursor cursor = new JsonCursor();
+    cursor.begin(text, from + 1, end);
+    while (cursor.key() && afterSpace(text, cursor.position(), end) < end) {
+      int value = afterSpace(text, cursor.position(), end);
+      boolean hasLevel = format.key(text, cursor.start(), cursor.stop());
       end = format.mayComeLate() ? to : end;
       int level = format.confirmedNumber();
       if (hasLevel) {
         level = ofValue(text, value, end, format);
-      } else if (isOutermost && text[value] == '{' && LevelKeys.is(LOG, text, key + 1, keyEnd)) {
+      } else if (isOutermost
+          && text[value] == '{'
+          && LevelKeys.is(LOG, text, cursor.start(), cursor.stop())) {
         level = of(text, value, end, end, false, format.nested());
       }
-      int next = level > 0 ? -1 : JsonFields.skip(text, value, end);
-      at = next < 0 ? end : JsonFields.space(text, next, end);
-      if (level > 0 || (at < end && text[at++] == '}')) {
-        return level > 0 ? level : format.severity(true);
+      if (level > 0) {
+        return level;
       }
+      cursor.begin(text, value, end);
+      cursor.skipUnchecked();
+      if (cursor.accept('}')) {
+        return format.severity(true);
+      }
+      // Any byte passes as the comma.
+      cursor.begin(text, Math.min(cursor.position() + 1, end), end);
     }
     return format.severity(false);
   }

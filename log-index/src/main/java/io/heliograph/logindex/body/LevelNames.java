@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.Locale;
@@ -21,10 +22,10 @@ public final class LevelNames {
   public static int severity(byte[] text, int from, int to) {
     int begin = from;
     int end = to;
-    while (begin < end && JsonFields.isSpace(text[begin])) {
+    while (begin < end && JsonCursor.isSpace(text[begin])) {
       begin++;
     }
-    while (begin < end && JsonFields.isSpace(text[end - 1])) {
+    while (begin < end && JsonCursor.isSpace(text[end - 1])) {
       end--;
     }
     return end - begin > LENGTH_MAX

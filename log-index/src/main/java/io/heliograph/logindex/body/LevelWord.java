@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.regex.Matcher;
@@ -86,7 +87,7 @@ final class LevelWord {
     while (before > from && text[before] == ' ') {
       before--;
     }
-    return at(before) == opening && at(JsonFields.space(text, stop, end)) == closing;
+    return at(before) == opening && at(JsonCursor.afterSpace(text, stop, end)) == closing;
   }
 
   private int ofLetter(int word) {

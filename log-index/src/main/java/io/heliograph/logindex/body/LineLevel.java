@@ -1,9 +1,10 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +64,7 @@ final class LineLevel {
         words++;
         at += 2;
       } else if (!isWordByte(text[at])) {
-        words += JsonFields.isSpace(text[at]) && !isPadding(text, from, at) ? 1 : 0;
+        words += JsonCursor.isSpace(text[at]) && !isPadding(text, from, at) ? 1 : 0;
         at++;
       } else {
         int stop = at;
@@ -124,7 +125,7 @@ final class LineLevel {
       return close < 0 ? end : close + 1;
     }
     int at = from;
-    while (at < end && !JsonFields.isSpace(text[at]) && text[at] != '|') {
+    while (at < end && !JsonCursor.isSpace(text[at]) && text[at] != '|') {
       at++;
     }
     return at;

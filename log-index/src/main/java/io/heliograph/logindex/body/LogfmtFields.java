@@ -1,6 +1,9 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.storage.filter.EscapedText;
+import static io.heliograph.base.text.JsonCursor.isSpace;
+import java.util.function.IntPredicate;
+import io.heliograph.base.text.LogfmtCursor;
+import io.heliograph.base.text.EscapedText;
 
 /**
  * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
@@ -13,9 +16,7 @@ final class LogfmtFields {
   private final BodySyntax syntax;
   private final JsonFields json;
   private final ValueSink sink;
-
-  /** No closing quote follows this index, so later quotes are ordinary characters. */
-  private int unclosedQuoteIndex;
+  private final LogfmtCursor cursor = new LogfmtCursor();
 
   /** Whether a delimiter precedes the current key, so that one can also end its value. */
   private boolean isDelimited;
@@ -31,28 +32,19 @@ final class LogfmtFields {
   }
 
   void read(byte[] text, int from, int end) {
-    int at = from;
-    unclosedQuoteIndex = end;
-    while (at < end) {
-      int word = at;
-      while (at < end && !JsonFields.isSpace(text[at]) && text[at] != '=' && text[at] != '"') {
-        at++;
+    IntPredicate endsValue = at -> endsValue(text, at, end);
+    cursor.begin(text, from, end);
+    while (cursor.nextKeyInText()) {
+      int word = cursor.keyStart();
+      int equals = cursor.keyStop();
+      int key = afterDelimiters(text, word, equals);
+      int position = path.after(0, text, keyStart(text, word, equals), equals);
+      startsWord = position != BodyPath.ELSEWHERE && (word == from || isSpace(text[word - 1]));
+      if (position == BodyPath.ELSEWHERE && key > word) {
+        position = path.after(0, text, key, equals);
       }
-      if (at < end && text[at] == '=' && at > word) {
-        int key = afterDelimiters(text, word, at);
-        int position = path.after(0, text, keyStart(text, word, at), at);
-        startsWord =
-            position != BodyPath.ELSEWHERE && (word == from || JsonFields.isSpace(text[word - 1]));
-        if (position == BodyPath.ELSEWHERE && key > word) {
-          position = path.after(0, text, key, at);
-        }
-        isDelimited = key > word;
-        at = value(text, at + 1, end, position);
-      } else if (at < end && text[at] == '"') {
-        at = Math.max(at, closingQuote(text, at, end)) + 1;
-      } else {
-        at++;
-      }
+      isDelimited = key > word;
+      value(text, end, position, endsValue);
     }
   }
 
@@ -81,7 +73,7 @@ final class LogfmtFields {
     }
     return next > key
         ? next < end && text[next] == '='
-        : isDelimited && (next == end || JsonFields.isSpace(text[next]));
+        : isDelimited && (next == end || isSpace(text[next]));
   }
 
   /* The start of the first key, after any punctuation such as an opening bracket. */
@@ -93,35 +85,29 @@ final class LogfmtFields {
     return at;
   }
 
-  private int value(byte[] text, int from, int end, int position) {
-    int close = from < end && text[from] == '"' ? closingQuote(text, from, end) : -1;
-    if (close >= 0) {
+  private void value(byte[] text, int end, int position, IntPredicate endsValue) {
+    int from = cursor.keyStop() + 1;
+    if (cursor.quoted()) {
       if (position != BodyPath.ELSEWHERE) {
-        json.text(text, from + 1, close, position, 0);
+        json.text(text, cursor.start(), cursor.stop(), position, 0);
       }
-      return close + 1;
-    }
-    if (from < end && !JsonFields.isSpace(text[from]) && JsonFields.begins(text, from, end)) {
-      int after = json.value(text, from, end, position, 0);
-      return after < 0 ? end : after;
-    }
-    int to = from;
-    while (to < end && !JsonFields.isSpace(text[to]) && !endsValue(text, to, end)) {
-      to++;
-    }
-    if (position != BodyPath.ELSEWHERE && path.endsAt(position)) {
-      readUnquoted(text, from, withoutComma(text, from, to));
-      if (startsWord) {
-        readUnsplit(text, from, to, end);
+    } else if (from < end && !isSpace(text[from]) && JsonFields.begins(text, from, end)) {
+      cursor.skipTo(json.read(text, from, end, position, 0));
+    } else {
+      cursor.unquoted(endsValue);
+      if (position != BodyPath.ELSEWHERE && path.endsAt(position)) {
+        readUnquoted(text, from, withoutComma(text, from, cursor.stop()));
+        if (startsWord) {
+          readUnsplit(text, from, cursor.stop(), end);
+        }
       }
     }
-    return to;
   }
 
   /** In {@code filter=a|b=c}, the value may also be all of {@code a|b=c}, so the key has both. */
   private void readUnsplit(byte[] text, int from, int delimiter, int end) {
     int to = delimiter;
-    while (to < end && !JsonFields.isSpace(text[to])) {
+    while (to < end && !isSpace(text[to])) {
       to++;
     }
     if (to > delimiter) {
@@ -139,11 +125,4 @@ final class LogfmtFields {
     return to > from && (text[to - 1] == ',' || text[to - 1] == ';') ? to - 1 : to;
   }
 
-  private int closingQuote(byte[] text, int from, int end) {
-    int close = from < unclosedQuoteIndex ? EscapedText.closingQuote(text, from + 1, end) : -1;
-    if (close < 0) {
-      unclosedQuoteIndex = Math.min(unclosedQuoteIndex, from);
-    }
-    return close;
-  }
 }

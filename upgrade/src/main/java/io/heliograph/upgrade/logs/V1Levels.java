@@ -1,5 +1,6 @@
 package io.heliograph.upgrade.logs;
 
+import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.heliograph.logindex.body.FormatLevel;
@@ -8,7 +9,7 @@ import io.heliograph.logindex.body.JsonLevel;
 import io.heliograph.logindex.body.LevelKeys;
 import io.heliograph.logindex.body.LevelNames;
 import io.heliograph.logindex.body.RecordLevel;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.log.LogRecordView;
@@ -99,7 +100,7 @@ final class V1Levels {
       } else if (text[at] == '{' && JsonFields.begins(text, at, end)) {
         return JsonLevel.of(text, at, end, lineEnd, format());
       } else if (!isWordByte(text[at])) {
-        words += JsonFields.isSpace(text[at++]) ? 1 : 0;
+        words += JsonCursor.isSpace(text[at++]) ? 1 : 0;
       } else {
         int stop = skip(at, end, V1Levels::isWordByte);
         boolean isKey = stop < end && text[stop] == '=';
@@ -131,7 +132,7 @@ final class V1Levels {
       int close = EscapedText.closingQuote(text, value + 1, end);
       return close < 0 ? end : close + 1;
     }
-    return skip(value, end, next -> !JsonFields.isSpace((byte) next));
+    return skip(value, end, next -> !JsonCursor.isSpace((byte) next));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.gateway.loki;
 
+import io.heliograph.logql.literal.JsonPaths;
 import io.heliograph.api.v1.QueriedLine;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
 import java.util.List;

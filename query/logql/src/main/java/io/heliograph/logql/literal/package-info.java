@@ -4,8 +4,7 @@
  *
  * <p>Entry points: {@link io.heliograph.logql.literal.ByteSize}, {@link
  * io.heliograph.logql.literal.TextRegex}. Parsed literals are immutable; {@link
- * io.heliograph.logql.literal.TextPredicate}s and {@link io.heliograph.logql.literal.JsonCursor}s
- * are confined to one thread.
+ * io.heliograph.logql.literal.TextPredicate}s are confined to one thread.
  */
 @NullMarked
 package io.heliograph.logql.literal;

@@ -1,7 +1,7 @@
 package io.heliograph.logql.pipeline;
 
-import io.heliograph.logql.literal.JsonCursor;
-import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.base.text.JsonCursor;
+import io.heliograph.base.text.JsonCursor.Kind;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
 import java.util.function.Predicate;
 

@@ -3,13 +3,13 @@ package io.heliograph.logql.pipeline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.logql.literal.JsonCursor;
-import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.base.text.JsonCursor;
+import io.heliograph.base.text.JsonCursor.Kind;
 import io.heliograph.logql.literal.JsonPath;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
 import io.heliograph.logql.syntax.Stage.Extraction;
 import io.heliograph.regex.ByteSearch;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import java.util.List;
 import java.util.Optional;
 
@@ -123,7 +123,7 @@ final class JsonPathParser implements Action {
     int from = cursor.start();
     int to = cursor.stop();
     if (EscapedText.hasEscapes(text, from, to)) {
-      byte[] key = EscapedText.decode(text, from, to).getBytes(UTF_8);
+      byte[] key = cursor.decoded().getBytes(UTF_8);
       return name.contentEquals(key, 0, key.length);
     }
     return name.contentEquals(text, from, to - from);
@@ -131,14 +131,8 @@ final class JsonPathParser implements Action {
 
   private void take() {
     Kind kind = cursor.kind();
-    int start = cursor.position();
     cursor.skip();
-    if (cursor.isMalformed()) {
-      return;
-    }
-    if (kind == Kind.OBJECT || kind == Kind.ARRAY) {
-      found(start, cursor.position(), false);
-    } else if (kind != Kind.NULL && cursor.stop() > cursor.start()) {
+    if (!cursor.isMalformed() && kind != Kind.NULL && cursor.stop() > cursor.start()) {
       found(cursor.start(), cursor.stop(), kind == Kind.STRING);
     }
   }

@@ -2,7 +2,7 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Stream;

@@ -1,10 +1,11 @@
 package io.heliograph.logql.pipeline;
 
+import io.heliograph.base.text.LogfmtCursor;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.regex.ByteSearch;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,9 +32,7 @@ final class LogfmtParser implements Action {
   private final @Nullable List<ByteSearch> keyParts;
 
   private final LabelNames names = new LabelNames();
-  private byte[] text = new byte[0];
-  private int at;
-  private int end;
+  private final LogfmtCursor cursor = new LogfmtCursor();
 
   /**
    * @param wanted labels that the query needs; all if empty
@@ -76,118 +75,52 @@ final class LogfmtParser implements Action {
 
   @Override
   public boolean apply(CurrentLine line) {
-    text = line.text();
-    at = line.from();
-    end = line.to();
-    if (keyParts != null && !containsAny(keyParts)) {
+    if (keyParts != null && !containsAny(line, keyParts)) {
       return true;
     }
-    while (skipSpace()) {
-      if (!pair(line.labels)) {
+    cursor.begin(line.text(), line.from(), line.to());
+    while (cursor.nextWord()) {
+      if (!cursor.pair()) {
         if (isStrict) {
           line.labels.fail("LogfmtParserErr", "malformed pair");
           break;
         }
-        skipWord();
+      } else if (cursor.stop() > cursor.start() || (keepsEmpty && namedKeys.isEmpty())) {
+        add(line.labels, line.text());
       }
     }
     return true;
   }
 
-  private boolean containsAny(List<ByteSearch> parts) {
+  private static boolean containsAny(CurrentLine line, List<ByteSearch> parts) {
     for (int i = 0; i < parts.size(); i++) {
-      if (parts.get(i).find(text, at, end) >= 0) {
+      if (parts.get(i).find(line.text(), line.from(), line.to()) >= 0) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean isSpaceAt(int position) {
-    return text[position] >= 0 && text[position] <= ' ';
-  }
-
-  /** Advances to the next pair. Returns false at the end of the line. */
-  private boolean skipSpace() {
-    while (at < end && isSpaceAt(at)) {
-      at++;
-    }
-    return at < end;
-  }
-
-  private void skipWord() {
-    while (at < end && !isSpaceAt(at)) {
-      at++;
-    }
-  }
-
-  /** Advances to the next space, equals sign or quotation mark. */
-  private void skipPlain() {
-    while (at < end && !isSpaceAt(at) && text[at] != '=' && text[at] != '"') {
-      at++;
-    }
-  }
-
-  private boolean isAtEndOfWord() {
-    return at == end || isSpaceAt(at);
-  }
-
-  /** Reads a key and its value; false if they are malformed. */
-  private boolean pair(LineLabels labels) {
-    int keyStart = at;
-    skipPlain();
-    int keyEnd = at;
-    boolean hasValue = at < end && text[at] == '=';
-    if (keyEnd == keyStart || (!hasValue && !isAtEndOfWord())) {
-      return false;
-    }
-    at += hasValue ? 1 : 0;
-    int valueStart = at;
-    boolean isQuoted = hasValue && at < end && text[at] == '"';
-    if (isQuoted) {
-      valueStart++;
-      int close = EscapedText.closingQuote(text, valueStart, end);
-      at = close < 0 ? end : close + 1;
-      if (close < 0) {
-        return false;
-      }
-    } else {
-      skipPlain();
-    }
-    if (!isAtEndOfWord()) {
-      return false;
-    }
-    int valueEnd = isQuoted ? at - 1 : at;
-    if (valueEnd > valueStart || (keepsEmpty && namedKeys.isEmpty())) {
-      add(labels, keyStart, keyEnd, valueStart, valueEnd, isQuoted);
-    }
-    return true;
-  }
-
-  private boolean isRenamedTo(String label, int keyStart, int keyEnd) {
+  private boolean isRenamedTo(String label, byte[] text) {
     // A name has at most one character more than its key has bytes.
-    if (label.length() > keyEnd - keyStart + 1) {
+    if (label.length() > cursor.keyStop() - cursor.keyStart() + 1) {
       return false;
     }
-    int length = names.append(0, text, keyStart, keyEnd);
+    int length = names.append(0, text, cursor.keyStart(), cursor.keyStop());
     return length == label.length() && names.text(length).equals(label);
   }
 
-  private void add(
-      LineLabels labels, int keyStart, int keyEnd, int from, int to, boolean isQuoted) {
+  private void add(LineLabels labels, byte[] text) {
+    Decoding decoding = Decoding.of(cursor.isQuoted());
     if (namedKeys.isEmpty()) {
-      labels.extract(
-          names.text(names.append(0, text, keyStart, keyEnd)),
-          text,
-          from,
-          to,
-          Decoding.of(isQuoted));
+      String name = names.text(names.append(0, text, cursor.keyStart(), cursor.keyStop()));
+      labels.extract(name, text, cursor.start(), cursor.stop(), decoding);
     }
     for (int i = 0; i < namedKeys.size(); i++) {
       NamedKey named = namedKeys.get(i);
-      if (named.key.contentEquals(text, keyStart, keyEnd - keyStart)
-          || (named.mayBeRenamed && isRenamedTo(named.label, keyStart, keyEnd))) {
-        labels.extract(this, named.label, text, from, to, Decoding.of(isQuoted));
+      if (named.key.contentEquals(text, cursor.keyStart(), cursor.keyStop() - cursor.keyStart())
+          || (named.mayBeRenamed && isRenamedTo(named.label, text))) {
+        labels.extract(this, named.label, text, cursor.start(), cursor.stop(), decoding);
       }
     }
   }

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.logql.literal.PlainNumbers;
 import io.heliograph.logql.literal.TextPredicate;
 import io.heliograph.logql.syntax.LabelCondition;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.heliograph.logql.pipeline;
 
-import io.heliograph.logql.literal.JsonCursor;
-import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.base.text.JsonCursor;
+import io.heliograph.base.text.JsonCursor.Kind;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.EscapedText;
 import java.util.Optional;
 
 /**
@@ -40,7 +40,7 @@ final class Unpacker implements Action {
       if (!isText) {
         cursor.skip();
       } else if (name.equals(ENTRY)) {
-        entry = Optional.of(EscapedText.decode(line.text(), cursor.start(), cursor.stop()));
+        entry = Optional.of(cursor.decoded());
       } else if (cursor.stop() > cursor.start()) {
         line.labels.extract(name, line.text(), cursor.start(), cursor.stop(), Decoding.QUOTED);
       }

@@ -2,8 +2,8 @@ package io.heliograph.logql.template;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.JsonCursor;
-import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.base.text.JsonCursor;
+import io.heliograph.base.text.EscapedText;
 import io.heliograph.templates.TemplateValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +13,11 @@ import java.util.TreeMap;
 /** Converts JSON to template values. Confined to one thread. */
 final class JsonValues {
 
-  private final byte[] json;
   private final JsonCursor cursor = new JsonCursor();
 
   private JsonValues(String json) {
-    this.json = json.getBytes(UTF_8);
-    cursor.begin(this.json, 0, this.json.length);
+    byte[] utf8 = json.getBytes(UTF_8);
+    cursor.begin(utf8, 0, utf8.length);
   }
 
   /** Parses a document. Returns an empty string if it is malformed. */
@@ -46,7 +45,7 @@ final class JsonValues {
     Map<String, Object> object = new TreeMap<>();
     cursor.enter();
     while (cursor.nextKey()) {
-      String key = EscapedText.decode(json, cursor.start(), cursor.stop());
+      String key = cursor.decoded();
       object.put(key, value());
     }
     return object;
@@ -62,7 +61,7 @@ final class JsonValues {
   }
 
   private String scalar() {
-    return cursor.scalar() ? EscapedText.decode(json, cursor.start(), cursor.stop()) : "";
+    return cursor.scalar() ? cursor.decoded() : "";
   }
 
   private static Object number(String text) {

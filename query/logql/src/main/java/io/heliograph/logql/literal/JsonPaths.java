@@ -1,9 +1,9 @@
-package io.heliograph.gateway.loki;
+package io.heliograph.logql.literal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.JsonCursor;
-import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.base.text.JsonCursor;
+import io.heliograph.base.text.JsonCursor.Kind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /**
  * Maps the labels of a JSON line to their key paths, outermost key first. Confined to one thread.
  */
-final class JsonPaths {
+public final class JsonPaths {
 
   private static final Pattern NOT_IN_LABELS = Pattern.compile("[^a-zA-Z0-9_]");
 
@@ -27,7 +27,7 @@ final class JsonPaths {
     this.line = line.getBytes(UTF_8);
   }
 
-  static Map<String, List<String>> of(String line) {
+  public static Map<String, List<String>> of(String line) {
     JsonPaths parser = new JsonPaths(line);
     parser.cursor.begin(parser.line, 0, parser.line.length);
     if (parser.cursor.kind() == Kind.OBJECT) {

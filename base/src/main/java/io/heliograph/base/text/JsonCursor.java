@@ -1,14 +1,16 @@
-package io.heliograph.logql.literal;
+package io.heliograph.base.text;
 
-import io.heliograph.storage.filter.EscapedText;
 
 /**
- * A streaming JSON reader that does not allocate. A malformed document ends at the first error: no
+ * Reads JSON without allocating, and reports where each key and value lies. A malformed document ends at the first error: no
  * further keys, elements or values are returned. Confined to one thread.
  *
  * <p>The cursor is positioned before a value. Consume the value with {@link #scalar} or {@link
  * #skip}, or call {@link #enter} and then {@link #nextKey} or {@link #nextElement} until it returns
  * false.
+ *
+ * <p>Loggers also write near-JSON, such as {@code NaN}. A tolerant reader uses {@link #key}, {@link
+ * #skipUnchecked} and {@link #accept} instead, and decides itself what may separate members.
  */
 public final class JsonCursor {
 
@@ -61,12 +63,12 @@ public final class JsonCursor {
     return isMalformed;
   }
 
-  /** The start of the last key or scalar, after its opening quote if it has one. */
+  /** The start of the last key or consumed value, after its opening quote if it has one. */
   public int start() {
     return start;
   }
 
-  /** The end of the last key or scalar, exclusive. */
+  /** The end of the last key or consumed value, exclusive. */
   public int stop() {
     return stop;
   }
@@ -100,13 +102,33 @@ public final class JsonCursor {
 
   /** Skips whitespace and returns the next byte, or -1 at the end. */
   private int toNext() {
-    while (at < end && text[at] <= ' ' && text[at] >= 0) {
-      at++;
-    }
+    at = afterSpace(text, at, end);
     return at < end ? text[at] : -1;
   }
 
-  private void markMalformed() {
+  /** Whether a byte is a space or a control character. */
+  public static boolean isSpace(byte letter) {
+    return letter >= 0 && letter <= ' ';
+  }
+
+  /** The first index from {@code from} on that has no space, or {@code to}. */
+  public static int afterSpace(byte[] text, int from, int to) {
+    int index = from;
+    while (index < to && isSpace(text[index])) {
+      index++;
+    }
+    return index;
+  }
+
+  /** Consumes a bracket or a separator, if it is next. */
+  public boolean accept(char letter) {
+    boolean isNext = toNext() == letter;
+    at += isNext ? 1 : 0;
+    return isNext;
+  }
+
+  /** Ends the document with an error. */
+  public void markMalformed() {
     isMalformed = true;
     at = end;
   }
@@ -124,19 +146,15 @@ public final class JsonCursor {
    * Advances to the value of the next key. At the end of the object, leaves it and returns false.
    */
   public boolean nextKey() {
-    if (!next('}')) {
-      return false;
-    }
-    if (toNext() != '"' || !string()) {
+    return next('}') && key();
+  }
+
+  /** Consumes a key and its colon. Returns false if they are malformed. */
+  public boolean key() {
+    if (toNext() != '"' || !string() || !accept(':')) {
       markMalformed();
-      return false;
     }
-    if (toNext() != ':') {
-      markMalformed();
-      return false;
-    }
-    at++;
-    return true;
+    return !isMalformed;
   }
 
   /** Advances to the next element. At the end of the array, leaves it and returns false. */
@@ -145,16 +163,12 @@ public final class JsonCursor {
   }
 
   private boolean next(char closing) {
-    int next = toNext();
-    if (next == closing) {
-      at++;
+    if (accept(closing)) {
       depth--;
       isFirst = false;
       return false;
     }
-    if (!isFirst && next == ',') {
-      at++;
-    } else if (!isFirst || next < 0) {
+    if (isFirst ? at == end : !accept(',')) {
       markMalformed();
     }
     isFirst = false;
@@ -167,8 +181,8 @@ public final class JsonCursor {
         switch (kind()) {
           case STRING -> string();
           case NUMBER -> number();
-          case BOOLEAN -> word("true") || word("false");
-          case NULL -> word("null");
+          case BOOLEAN -> literal("true") || literal("false");
+          case NULL -> literal("null");
           default -> false;
         };
     if (!isValid) {
@@ -184,7 +198,7 @@ public final class JsonCursor {
     return stop >= 0;
   }
 
-  private boolean word(String word) {
+  private boolean literal(String word) {
     start = at;
     for (int i = 0; i < word.length(); i++) {
       if (start + i >= end || text[start + i] != word.charAt(i)) {
@@ -223,22 +237,60 @@ public final class JsonCursor {
 
   /** Consumes a value of any type. */
   public void skip() {
-    switch (kind()) {
-      case OBJECT -> {
-        enter();
-        while (nextKey()) {
-          skip();
-        }
-      }
-      case ARRAY -> {
-        enter();
-        while (nextElement()) {
-          skip();
-        }
-      }
-      default -> {
-        var _ = scalar();
-      }
+    Kind kind = kind();
+    if (kind != Kind.OBJECT && kind != Kind.ARRAY) {
+      var _ = scalar();
+      return;
     }
+    int from = at;
+    enter();
+    while (kind == Kind.OBJECT ? nextKey() : nextElement()) {
+      skip();
+    }
+    start = from;
+    stop = at;
+  }
+
+  /** Consumes a value by counting brackets. Any word passes as a scalar. */
+  public void skipUnchecked() {
+    if (kind() == Kind.STRING) {
+      var _ = scalar();
+      return;
+    }
+    int from = at;
+    int nesting = 0;
+    do {
+      switch (at < end ? text[at++] : ']') {
+        case '"' -> {
+          int close = EscapedText.closingQuote(text, at, end);
+          nesting = close < 0 ? -1 : nesting;
+          at = close + 1;
+        }
+        case '{', '[' -> nesting++;
+        case '}', ']' -> nesting--;
+        default -> at = nesting > 0 ? at : Math.max(at, wordEnd(from));
+      }
+    } while (nesting > 0 && at < end);
+    start = from;
+    stop = at;
+    if (nesting != 0) {
+      markMalformed();
+    }
+  }
+
+  /** Consumes the word before the next space or separator, without checking it. */
+  public void word() {
+    toNext();
+    start = at;
+    stop = wordEnd(at);
+    at = stop;
+  }
+
+  private int wordEnd(int from) {
+    int to = from;
+    while (to < end && text[to] > ' ' && ",]}:\"".indexOf(text[to]) < 0) {
+      to++;
+    }
+    return to;
   }
 }

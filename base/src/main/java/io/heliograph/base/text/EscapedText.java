@@ -1,4 +1,4 @@
-package io.heliograph.storage.filter;
+package io.heliograph.base.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
