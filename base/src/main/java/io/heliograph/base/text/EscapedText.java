@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 public final class EscapedText {
 
   private static final String ESCAPES = "\"\\/bfnrt";
-  private static final String ESCAPED = "\"\\/\b\f\n\r\t";
+  private static final String ESCAPED = "\"\\/\b\f\n\r\t'";
 
   private EscapedText() {}
 
@@ -36,9 +36,9 @@ public final class EscapedText {
     return false;
   }
 
-  /** Unescapes {@code source[from, to)}. Unknown escapes are kept as they are. */
+  /** Unescapes {@code source[from, to)}, also an apostrophe. Unknown escapes are kept. */
   public static String decode(byte[] source, int from, int to) {
-    return decode(source, from, to, code -> true);
+    return decode(source, from, to, ESCAPES + "'", code -> true);
   }
 
   /**
@@ -47,12 +47,17 @@ public final class EscapedText {
    * @param isDecoded whether to decode the character of a four-digit Unicode escape
    */
   public static String decode(byte[] source, int from, int to, IntPredicate isDecoded) {
+    return decode(source, from, to, ESCAPES, isDecoded);
+  }
+
+  private static String decode(
+      byte[] source, int from, int to, String kinds, IntPredicate isDecoded) {
     String escaped = new String(source, from, to - from, UTF_8);
     StringBuilder text = new StringBuilder(escaped.length());
     int at = 0;
     while (at < escaped.length()) {
       char letter = escaped.charAt(at);
-      int length = letter == '\\' ? escape(escaped, at, isDecoded, text) : 0;
+      int length = letter == '\\' ? escape(escaped, at, kinds, isDecoded, text) : 0;
       if (length == 0) {
         text.append(letter);
       }
@@ -62,9 +67,10 @@ public final class EscapedText {
   }
 
   /** Appends the decoded escape at {@code at} and returns its length, or 0 if it is not decoded. */
-  private static int escape(String escaped, int at, IntPredicate isDecoded, StringBuilder text) {
+  private static int escape(
+      String escaped, int at, String kinds, IntPredicate isDecoded, StringBuilder text) {
     char kind = at + 1 < escaped.length() ? escaped.charAt(at + 1) : ' ';
-    int position = ESCAPES.indexOf(kind);
+    int position = kinds.indexOf(kind);
     if (position >= 0) {
       text.append(ESCAPED.charAt(position));
       return 2;

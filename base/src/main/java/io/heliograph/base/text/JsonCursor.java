@@ -1,9 +1,9 @@
 package io.heliograph.base.text;
 
-
 /**
- * Reads JSON without allocating, and reports where each key and value lies. A malformed document ends at the first error: no
- * further keys, elements or values are returned. Confined to one thread.
+ * Reads JSON without allocating, and reports where each key and value lies. A malformed document
+ * ends at the first error: no further keys, elements or values are returned. Confined to one
+ * thread.
  *
  * <p>The cursor is positioned before a value. Consume the value with {@link #scalar} or {@link
  * #skip}, or call {@link #enter} and then {@link #nextKey} or {@link #nextElement} until it returns

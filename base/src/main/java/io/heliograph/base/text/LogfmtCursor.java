@@ -95,7 +95,9 @@ public final class LogfmtCursor {
     return false;
   }
 
-  /** Consumes a word, and returns whether it is a key with an equals sign, which it consumes too. */
+  /**
+   * Consumes a word, and returns whether it is a key with an equals sign, which it consumes too.
+   */
   private boolean key() {
     keyStart = at;
     keyStop = plainEnd();

@@ -1,8 +1,8 @@
 package io.heliograph.logindex.body;
 
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.base.text.FixFields;
 import io.heliograph.base.text.EscapedText;
+import io.heliograph.base.text.FixFields;
 
 /** Finds the values of a tag in the FIX messages of a string. Confined to one thread. */
 final class FixValues {

@@ -1,10 +1,10 @@
 package io.heliograph.logindex.body;
 
-import org.jspecify.annotations.Nullable;
-import io.heliograph.base.text.JsonCursor.Kind;
-import io.heliograph.base.text.JsonCursor;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.text.EscapedText;
+import io.heliograph.base.text.JsonCursor;
+import io.heliograph.base.text.JsonCursor.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the values at a path in JSON. Malformed or truncated input is read up to the error. Each

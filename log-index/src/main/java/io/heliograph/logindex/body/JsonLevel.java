@@ -1,9 +1,10 @@
 package io.heliograph.logindex.body;
 
 import static io.heliograph.base.text.JsonCursor.afterSpace;
-import io.heliograph.base.text.JsonCursor;
+
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.text.EscapedText;
+import io.heliograph.base.text.JsonCursor;
 import io.heliograph.storage.filter.VisibleText;
 
 /** Detects the log level of a JSON object: a string or number under a known level key. */

@@ -1,8 +1,8 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.heliograph.base.text.JsonCursor;
 import java.util.Locale;
 
 /** Maps the level names of logging libraries and syslog to OTLP severity numbers. */

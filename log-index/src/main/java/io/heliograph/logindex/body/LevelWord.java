@@ -1,8 +1,8 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.heliograph.base.text.JsonCursor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

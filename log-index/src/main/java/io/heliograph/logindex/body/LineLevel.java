@@ -1,10 +1,10 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.text.EscapedText;
+import io.heliograph.base.text.JsonCursor;
 import io.heliograph.storage.filter.VisibleText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.heliograph.logindex.body;
 
 import static io.heliograph.base.text.JsonCursor.isSpace;
-import java.util.function.IntPredicate;
+
 import io.heliograph.base.text.LogfmtCursor;
-import io.heliograph.base.text.EscapedText;
+import java.util.function.IntPredicate;
 
 /**
  * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
@@ -124,5 +124,4 @@ final class LogfmtFields {
   private static int withoutComma(byte[] text, int from, int to) {
     return to > from && (text[to - 1] == ',' || text[to - 1] == ';') ? to - 1 : to;
   }
-
 }

@@ -1,15 +1,15 @@
 package io.heliograph.upgrade.logs;
 
-import io.heliograph.base.text.JsonCursor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.heliograph.base.text.EscapedText;
+import io.heliograph.base.text.JsonCursor;
 import io.heliograph.logindex.body.FormatLevel;
 import io.heliograph.logindex.body.JsonFields;
 import io.heliograph.logindex.body.JsonLevel;
 import io.heliograph.logindex.body.LevelKeys;
 import io.heliograph.logindex.body.LevelNames;
 import io.heliograph.logindex.body.RecordLevel;
-import io.heliograph.base.text.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.log.LogRecordView;

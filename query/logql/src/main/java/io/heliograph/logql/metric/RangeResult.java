@@ -98,11 +98,14 @@ record RangeResult(
    * @throws EvaluationException if there is such a line, and the query does not ask for them
    */
   void requireNoErrors() {
+    if (aggregation.query().asksForErrors()) {
+      return;
+    }
     Optional<Labels> failed =
         series.keySet().stream()
             .filter(labels -> !labels.get(Stage.ERROR).isEmpty())
             .min(Comparator.naturalOrder());
-    if (failed.isPresent() && !aggregation.query().asksForErrors()) {
+    if (failed.isPresent()) {
       throw new EvaluationException(
           ("pipeline error: '%s' (%s) in some lines of %s. To skip these lines, end the pipeline"
                   + " with | __error__=\"\".")

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.math.LongMath;
+import io.heliograph.logql.pipeline.FieldFilter;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.logql.pipeline.Pipeline;
 import io.heliograph.logql.pipeline.PipelineExecution;
@@ -155,12 +156,14 @@ public final class RangeScan {
   private LogSource.Request request(List<LogQuery> queries) {
     LogSource.Request first = Pipeline.request(queries.getFirst(), start, end, false);
     Map<String, Stage> common = byText(first.filters());
+    List<FieldFilter> ofFields = new ArrayList<>(first.fieldFilters());
     for (LogQuery query : queries) {
-      List<Stage> filters = Pipeline.request(query, start, end, false).filters();
-      common.keySet().retainAll(byText(filters).keySet());
+      LogSource.Request own = Pipeline.request(query, start, end, false);
+      common.keySet().retainAll(byText(own.filters()).keySet());
+      ofFields.retainAll(own.fieldFilters());
     }
     return new LogSource.Request(
-        first.matchers(), List.copyOf(common.values()), List.of(), start, end, false);
+        first.matchers(), List.copyOf(common.values()), ofFields, List.of(), start, end, false);
   }
 
   private static Map<String, Stage> byText(List<Stage> filters) {

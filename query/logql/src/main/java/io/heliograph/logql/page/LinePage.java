@@ -1,5 +1,6 @@
 package io.heliograph.logql.page;
 
+import io.heliograph.regex.Requirement;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
@@ -44,6 +45,11 @@ public interface LinePage extends LinePositions {
   void readLine(int row, LineSink sink);
 
   int lineSizeBytes(int row);
+
+  /** Whether the index allows a line to contain a string; true if in doubt. Decodes nothing. */
+  default boolean mayContain(Requirement.Text text) {
+    return true;
+  }
 
   /** The rows of {@code among} whose lines pass a test, in a new set. */
   RowSet matchingLines(RowSet among, LineTest test);

@@ -6,8 +6,8 @@ import io.heliograph.logql.syntax.LabelCondition;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.RowSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Applies the filters of a {@link StagePlan} to the columns of pages. Confined to one thread. */
 final class ColumnFilters {
@@ -26,13 +26,10 @@ final class ColumnFilters {
 
   /** Label filters come first: they cost less, and may save decoding the lines. */
   ColumnFilters(StagePlan plan, SearchBudget budget) {
-    this.filter =
-        allOf(
-            Stream.concat(
-                    plan.labelFilters().stream().map(condition -> of(condition, budget)),
-                    plan.lineFilters().stream().map(stage -> of(new LineMatcher(stage, budget))))
-                .toList(),
-            budget);
+    List<RowFilter> parts = new ArrayList<>(of(plan.labelFilters(), budget));
+    plan.lineFilters().forEach(stage -> parts.add(new LineMatcher(stage, budget)::rows));
+    plan.fieldFilters().forEach(ofField -> parts.add(of(ofField, budget)));
+    this.filter = allOf(parts, budget);
   }
 
   /** The rows of {@code among} that pass. Does not modify that set, but may return it. */
@@ -40,8 +37,11 @@ final class ColumnFilters {
     return filter.apply(page, among);
   }
 
-  private static RowFilter of(LineMatcher matcher) {
-    return matcher::rows;
+  private static RowFilter of(FieldFilter filter, SearchBudget budget) {
+    List<String> texts = new ArrayList<>(filter.texts());
+    texts.add(FieldFilter.ESCAPE);
+    return anyOf(
+        List.of(of(filter.stored(), budget), ParsedLines.containing(texts, budget)::rows), budget);
   }
 
   private static RowFilter of(LabelCondition condition, SearchBudget budget) {

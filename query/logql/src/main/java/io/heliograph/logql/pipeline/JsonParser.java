@@ -3,6 +3,7 @@ package io.heliograph.logql.pipeline;
 import io.heliograph.base.text.JsonCursor;
 import io.heliograph.base.text.JsonCursor.Kind;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
+import io.heliograph.logql.syntax.Stage;
 import java.util.function.Predicate;
 
 /**
@@ -53,17 +54,19 @@ final class JsonParser implements Action {
       int nameLength = names.appendJsonKey(length, line.text(), cursor.start(), cursor.stop());
       switch (cursor.kind()) {
         case OBJECT -> object(line, nameLength);
-        case STRING -> scalar(line, nameLength, true);
-        case NUMBER, BOOLEAN -> scalar(line, nameLength, false);
+        case STRING, NUMBER, BOOLEAN -> scalar(line, nameLength, nameLength == length);
         default -> cursor.skip();
       }
     }
   }
 
-  private void scalar(CurrentLine line, int length, boolean isQuoted) {
+  private void scalar(CurrentLine line, int length, boolean isKeyBlank) {
+    boolean isQuoted = cursor.kind() == Kind.STRING;
     if (cursor.scalar() && cursor.stop() > cursor.start()) {
       String name = names.text(length);
       if (isExtracted.test(name)) {
+        // Loki adds the suffix to the innermost key, so {"a":{"":1}} can become a__extracted.
+        name = isKeyBlank && line.labels.isTaken(name) ? name + "_" + Stage.SUFFIX : name;
         line.labels.extract(
             name, line.text(), cursor.start(), cursor.stop(), Decoding.of(isQuoted));
       }

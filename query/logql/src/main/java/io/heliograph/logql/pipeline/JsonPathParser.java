@@ -3,13 +3,13 @@ package io.heliograph.logql.pipeline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.base.encoding.Bytes;
+import io.heliograph.base.text.EscapedText;
 import io.heliograph.base.text.JsonCursor;
 import io.heliograph.base.text.JsonCursor.Kind;
 import io.heliograph.logql.literal.JsonPath;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
 import io.heliograph.logql.syntax.Stage.Extraction;
 import io.heliograph.regex.ByteSearch;
-import io.heliograph.base.text.EscapedText;
 import java.util.List;
 import java.util.Optional;
 

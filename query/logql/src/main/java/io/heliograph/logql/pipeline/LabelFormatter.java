@@ -27,6 +27,9 @@ final class LabelFormatter implements Action {
 
   private final List<Formatted> formats = new ArrayList<>();
 
+  /** The result of each format for the current line, computed at the first template. */
+  private final List<Optional<String>> texts = new ArrayList<>();
+
   LabelFormatter(List<Format> formats) {
     for (Format format : formats) {
       Optional<LineTemplate> template =
@@ -37,11 +40,13 @@ final class LabelFormatter implements Action {
 
   @Override
   public boolean apply(CurrentLine line) {
-    List<Optional<String>> texts = List.of();
+    texts.clear();
     for (int i = 0; i < formats.size(); i++) {
       Format format = formats.get(i).format;
       if (!format.isRenamed()) {
-        texts = texts.isEmpty() ? formats.stream().map(each -> each.text(line)).toList() : texts;
+        for (int next = texts.size(); next < formats.size(); next++) {
+          texts.add(formats.get(next).text(line));
+        }
         texts.get(i).ifPresent(text -> line.labels.set(format.label(), text));
       } else if (!line.labels.value(format.source()).isEmpty()) {
         line.labels.set(format.label(), line.labels.get(format.source()));

@@ -7,6 +7,7 @@ import io.heliograph.logql.page.LabelColumn;
 import io.heliograph.logql.page.LinePage;
 import io.heliograph.logql.page.StoredLabels;
 import io.heliograph.logql.syntax.LogQuery;
+import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.budget.Reservation;
@@ -146,7 +147,7 @@ final class LabelGroups<T> {
     List<LabelColumn> columns = new ArrayList<>();
     for (String name : names) {
       LabelColumn stream = page.streamLabel(name);
-      boolean isHidden = stream.isComplete() && !names.contains(name + LineLabels.SUFFIX);
+      boolean isHidden = stream.isComplete() && !names.contains(name + Stage.SUFFIX);
       columns.add(stream);
       columns.add(isHidden ? LabelColumn.absent(rowCount) : metadata.apply(name));
     }

@@ -1,5 +1,7 @@
 package io.heliograph.logql.pipeline;
 
+import static io.heliograph.logql.syntax.Stage.SUFFIX;
+
 import io.heliograph.logql.pipeline.TextValue.Decoding;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
@@ -21,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * to one thread.
  */
 final class LineLabels {
-
-  /** The suffix for a name that conflicts with a stored label. */
-  static final String SUFFIX = "_extracted";
 
   /** Maximum number of slots reused from one line to the next. */
   private static final int SLOTS_MAX = 10_000;
@@ -204,17 +203,13 @@ final class LineLabels {
   }
 
   /** Whether a parsed label with this name needs the suffix. */
-  private boolean isTaken(String name) {
+  boolean isTaken(String name) {
     if (stored(name).isEmpty()) {
-      return isOfErrors(name);
+      return Stage.isErrorLabel(name);
     }
     Slot slot = slots.get(name);
     boolean isReplaced = slot != null && slot.hasValue && stream.get(name).isEmpty();
     return isRetained(name, slot) && !isReplaced;
-  }
-
-  static boolean isOfErrors(String name) {
-    return name.equals(Stage.ERROR) || name.equals(Stage.ERROR_DETAILS);
   }
 
   /** Sets a label's value. An empty value removes the label. */
@@ -275,14 +270,17 @@ final class LineLabels {
    * its level.
    */
   void failJson() {
-    if (wanted.isEmpty() || !wanted.get().stream().allMatch(this::wasSet)) {
+    if (wanted.isEmpty() || !wereSet(wanted.get())) {
       fail("JSONParserErr", "no JSON object");
     }
   }
 
-  private boolean wasSet(String name) {
-    Slot slot = slots.get(name);
-    return slot != null && slot.wasSet;
+  private boolean wereSet(Set<String> names) {
+    int count = 0;
+    for (int i = 0; i < changed.size(); i++) {
+      count += changed.get(i).wasSet && names.contains(changed.get(i).name) ? 1 : 0;
+    }
+    return count == names.size();
   }
 
   boolean hasError() {

@@ -86,8 +86,12 @@ final class LineMatcher {
   /** The rows of {@code among} whose lines pass. */
   RowSet rows(LinePage page, RowSet among) {
     RowSet found = RowSet.none(among.size());
+    // A single string that must be present has already selected the page.
+    boolean asksIndex = filter.match().isNegative() || alternatives.length > 1;
     for (LineTest test : pageTests()) {
-      found.or(page.matchingLines(among, test));
+      if (!asksIndex || mayPass(page, test)) {
+        found.or(page.matchingLines(among, test));
+      }
     }
     if (filter.match().isPattern()) {
       LabelColumn names = page.metadataLabel(EVENT);
@@ -103,7 +107,14 @@ final class LineMatcher {
 
   /** A superset of {@link #rows} that may cost less, for a search for one string. */
   RowSet candidateRows(LinePage page, RowSet among) {
-    return page.candidateLines(among, pageTests().getFirst());
+    LineTest test = pageTests().getFirst();
+    return mayPass(page, test) ? page.candidateLines(among, test) : RowSet.none(among.size());
+  }
+
+  private static boolean mayPass(LinePage page, LineTest test) {
+    return !(test.requirement() instanceof Requirement.Text text)
+        || text.text().isEmpty()
+        || page.mayContain(text);
   }
 
   private List<LineTest> pageTests() {

@@ -46,6 +46,7 @@ public interface LogSource {
    * @param matchers conditions on a line's stream labels and structured metadata
    * @param filters filters on the stored line and the stored labels: only {@link Stage.LineFilter}
    *     and {@link Stage.LabelFilter}. A label with a non-numeric value passes a numeric comparison
+   * @param fieldFilters what the filters on parsed labels require
    * @param attributeLabels the names of the {@link AttributeLabel}s to add to the metadata of the
    *     lines that are read
    * @param startUnixNanos start of the range, inclusive
@@ -55,6 +56,7 @@ public interface LogSource {
   record Request(
       List<LabelMatcher> matchers,
       List<Stage> filters,
+      List<FieldFilter> fieldFilters,
       List<String> attributeLabels,
       long startUnixNanos,
       long endUnixNanos,
@@ -62,6 +64,7 @@ public interface LogSource {
     public Request {
       matchers = List.copyOf(matchers);
       filters = List.copyOf(filters);
+      fieldFilters = List.copyOf(fieldFilters);
       attributeLabels = List.copyOf(attributeLabels);
     }
   }

@@ -1,11 +1,10 @@
 package io.heliograph.logql.pipeline;
 
-import io.heliograph.base.text.LogfmtCursor;
 import io.heliograph.base.encoding.Bytes;
+import io.heliograph.base.text.LogfmtCursor;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.regex.ByteSearch;
-import io.heliograph.base.text.EscapedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +60,7 @@ final class LogfmtParser implements Action {
         logfmt.extractions().isEmpty()
             ? wanted.map(labels ->
                 labels.stream()
-                    .filter(label -> !LineLabels.isOfErrors(label))
+                    .filter(label -> !Stage.isErrorLabel(label))
                     .map(LabelNames::requiredInKey)
                     .toList())
             : Optional.of(logfmt.extractions().stream().map(LogfmtParser::keyPart).toList());

@@ -29,7 +29,7 @@ interface ParsedLines {
    * @param wanted labels that the query needs; all if empty
    */
   static ParsedLines of(LogQuery query, Optional<Set<String>> wanted, SearchBudget budget) {
-    List<LineMatcher> searches = new ArrayList<>();
+    List<String> all = new ArrayList<>();
     for (Stage stage : query.stages()) {
       if (!StagePlan.readsLine(stage)) {
         continue;
@@ -38,14 +38,17 @@ interface ParsedLines {
       if (texts.isEmpty()) {
         return (page, among) -> among;
       }
-      for (String text : texts.get()) {
-        List<Stage.Operand> operands = List.of(new Stage.Operand(text, false));
-        searches.add(
-            new LineMatcher(
-                new Stage.LineFilter(Stage.LineMatch.CONTAINS, operands, stage.location()),
-                budget));
-      }
+      all.addAll(texts.get());
     }
+    return containing(all, budget);
+  }
+
+  /** Finds at least the rows whose lines contain one of some strings. */
+  static ParsedLines containing(List<String> texts, SearchBudget budget) {
+    List<LineMatcher> searches =
+        texts.stream()
+            .map(text -> new LineMatcher(Stage.LineFilter.containing(List.of(text)), budget))
+            .toList();
     return (page, among) -> {
       RowSet found = RowSet.none(among.size());
       RowSet rest = among.copy();

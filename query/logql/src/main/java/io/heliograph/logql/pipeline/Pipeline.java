@@ -68,6 +68,7 @@ public final class Pipeline {
     return new LogSource.Request(
         query.matchers(),
         StoredFilters.of(query.stages()),
+        FieldFilter.of(query.stages()),
         query.attributeLabels(),
         startUnixNanos,
         endUnixNanos,

@@ -39,9 +39,10 @@ final class RequiredLabels {
     Set<String> all = new HashSet<>(names);
     for (String name : names) {
       String shorter = name;
-      for (int i = 0; i < SUFFIXES_MAX && shorter.endsWith(LineLabels.SUFFIX); i++) {
+      for (int i = 0; i < SUFFIXES_MAX && shorter.endsWith(Stage.SUFFIX); i++) {
         shorter = LineLabels.original(shorter);
         all.add(shorter);
+        all.add(shorter.replaceFirst("_$", "")); // for a blank JSON key
       }
     }
     return all;

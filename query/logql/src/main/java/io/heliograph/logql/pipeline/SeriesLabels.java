@@ -43,7 +43,7 @@ public final class SeriesLabels {
     Set<String> all = new HashSet<>(grouping.map(Grouping::labels).orElse(List.of()));
     if (isWithout) {
       unwrapped.ifPresent(all::add);
-      all.removeIf(LineLabels::isOfErrors);
+      all.removeIf(Stage::isErrorLabel);
     }
     this.names = List.copyOf(all);
   }

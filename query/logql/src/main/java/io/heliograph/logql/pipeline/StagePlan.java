@@ -16,10 +16,14 @@ import java.util.Set;
  *
  * @param labelFilters the selector, and the filters that compare stored labels with strings
  * @param lineFilters the filters that see the stored line
+ * @param fieldFilters what the filters on parsed labels require
  * @param residual all other stages, for the rows that pass those filters
  */
 record StagePlan(
-    List<LabelCondition> labelFilters, List<Stage.LineFilter> lineFilters, LogQuery residual) {
+    List<LabelCondition> labelFilters,
+    List<Stage.LineFilter> lineFilters,
+    List<FieldFilter> fieldFilters,
+    LogQuery residual) {
 
   static StagePlan of(LogQuery query) {
     List<LabelCondition> labelFilters = new ArrayList<>();
@@ -44,7 +48,11 @@ record StagePlan(
         default -> otherStages.add(stage);
       }
     }
-    return new StagePlan(labelFilters, lineFilters, new LogQuery(otherMatchers, otherStages));
+    return new StagePlan(
+        labelFilters,
+        lineFilters,
+        FieldFilter.of(query.stages()),
+        new LogQuery(otherMatchers, otherStages));
   }
 
   /** Comparisons with numbers and addresses read or set {@code __error__}. */
@@ -60,7 +68,7 @@ record StagePlan(
   }
 
   static boolean hasColumn(String label) {
-    return !LineLabels.isOfErrors(label) && !label.endsWith(LineLabels.SUFFIX);
+    return !Stage.isErrorLabel(label) && !label.endsWith(Stage.SUFFIX);
   }
 
   /**

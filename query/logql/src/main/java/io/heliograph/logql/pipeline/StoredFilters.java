@@ -14,35 +14,30 @@ final class StoredFilters {
     boolean isLineStored = true;
     boolean areLabelsStored = true;
     for (Stage stage : stages) {
-      switch (stage) {
-        case Stage.LineFilter filter -> addIf(isLineStored, filter, filters);
-        case Stage.LabelFilter filter -> addIf(areLabelsStored, filter, filters);
-        case Stage.Decolorize decolorize -> isLineStored = false;
-        case Stage.LineFormat format -> isLineStored = false;
-        case Stage.Unpack unpack -> {
-          isLineStored = false;
-          areLabelsStored = false;
-        }
-        // Later filters must not move ahead of distinct, or it would keep different lines.
-        case Stage.Distinct distinct -> {
-          return filters;
-        }
-        case Stage.Json json -> areLabelsStored = false;
-        case Stage.Logfmt logfmt -> areLabelsStored = false;
-        case Stage.Pattern pattern -> areLabelsStored = false;
-        case Stage.Regexp regexp -> areLabelsStored = false;
-        case Stage.LabelFormat format -> areLabelsStored = false;
-        case Stage.Keep keep -> areLabelsStored = false;
-        case Stage.Drop drop -> areLabelsStored = false;
-        case Stage.Unwrap unwrap -> areLabelsStored = false;
+      // Later filters must not move ahead of distinct, or it would keep different lines.
+      if (stage instanceof Stage.Distinct) {
+        break;
       }
+      if ((stage instanceof Stage.LineFilter && isLineStored)
+          || (stage instanceof Stage.LabelFilter && areLabelsStored)) {
+        filters.add(stage);
+      }
+      areLabelsStored &= !changesLabels(stage);
+      isLineStored &= !changesLine(stage);
     }
     return filters;
   }
 
-  private static void addIf(boolean isStored, Stage filter, List<Stage> filters) {
-    if (isStored) {
-      filters.add(filter);
-    }
+  private static boolean changesLabels(Stage stage) {
+    return switch (stage) {
+      case Stage.LineFilter _, Stage.LabelFilter _, Stage.Decolorize _, Stage.LineFormat _ -> false;
+      default -> true;
+    };
+  }
+
+  static boolean changesLine(Stage stage) {
+    return stage instanceof Stage.Decolorize
+        || stage instanceof Stage.LineFormat
+        || stage instanceof Stage.Unpack;
   }
 }

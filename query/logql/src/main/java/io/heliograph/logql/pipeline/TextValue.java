@@ -3,10 +3,11 @@ package io.heliograph.logql.pipeline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.text.EscapedText;
 import io.heliograph.logql.literal.PlainNumbers;
 import io.heliograph.logql.literal.TextPredicate;
 import io.heliograph.logql.syntax.LabelCondition;
-import io.heliograph.base.text.EscapedText;
+import io.heliograph.wire.Utf8;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
@@ -86,20 +87,14 @@ final class TextValue {
     return known;
   }
 
-  private boolean isAscii() {
-    int bits = 0;
-    for (int i = from; i < to; i++) {
-      bits |= source[i];
-    }
-    return bits >= 0;
-  }
-
   private boolean hasEscapes() {
     return decoding == Decoding.QUOTED && EscapedText.hasEscapes(source, from, to);
   }
 
   boolean matches(TextPredicate test) {
-    if (text == null && !hasEscapes() && (decoding == Decoding.NONE || isAscii())) {
+    if (text == null
+        && !hasEscapes()
+        && (decoding == Decoding.NONE || Utf8.isAscii(source, from, to - from))) {
       return test.matches(source, from, to);
     }
     byte[] utf8 = text().getBytes(UTF_8);

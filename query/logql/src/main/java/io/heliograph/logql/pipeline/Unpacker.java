@@ -3,7 +3,6 @@ package io.heliograph.logql.pipeline;
 import io.heliograph.base.text.JsonCursor;
 import io.heliograph.base.text.JsonCursor.Kind;
 import io.heliograph.logql.pipeline.TextValue.Decoding;
-import io.heliograph.base.text.EscapedText;
 import java.util.Optional;
 
 /**

@@ -63,7 +63,7 @@ record ConditionParser(Tokens tokens) {
     if (tokens.peek().kind() == Kind.STRING) {
       return new LabelCondition.Text(matcher(label, comparison, WHERE));
     }
-    if (label.equals(Stage.ERROR) || label.equals(Stage.ERROR_DETAILS)) {
+    if (Stage.isErrorLabel(label)) {
       throw tokens.unexpected(WHERE, "a string, because " + label + " is text");
     }
     if (tokens.peek().isWord("ip")) {

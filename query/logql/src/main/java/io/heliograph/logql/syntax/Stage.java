@@ -14,6 +14,14 @@ public sealed interface Stage {
   /** The label that holds the error's details. */
   String ERROR_DETAILS = "__error_details__";
 
+  /** The suffix for a name that conflicts with a stored label. */
+  String SUFFIX = "_extracted";
+
+  /** Whether a name is {@link #ERROR} or {@link #ERROR_DETAILS}. */
+  static boolean isErrorLabel(String name) {
+    return name.equals(ERROR) || name.equals(ERROR_DETAILS);
+  }
+
   /** The stage's location in the query. */
   SourceRange location();
 
@@ -65,6 +73,12 @@ public sealed interface Stage {
       implements Stage {
     public LineFilter {
       operands = List.copyOf(operands);
+    }
+
+    /** A filter for any of some strings that is not part of a query's text. */
+    public static LineFilter containing(List<String> texts) {
+      List<Operand> operands = texts.stream().map(text -> new Operand(text, false)).toList();
+      return new LineFilter(LineMatch.CONTAINS, operands, SourceRange.NONE);
     }
   }
 

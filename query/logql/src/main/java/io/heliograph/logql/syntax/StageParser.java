@@ -213,7 +213,7 @@ final class StageParser {
   private String formattedLabel(String where) {
     Token token = tokens.peek();
     String label = conditions.label(where);
-    if (label.equals(Stage.ERROR) || label.equals(Stage.ERROR_DETAILS)) {
+    if (Stage.isErrorLabel(label)) {
       throw tokens.error(token.location(), "label " + label + " is reserved and cannot be changed");
     }
     return label;

@@ -3,7 +3,6 @@ package io.heliograph.logql.template;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.base.text.JsonCursor;
-import io.heliograph.base.text.EscapedText;
 import io.heliograph.templates.TemplateValues;
 import java.util.ArrayList;
 import java.util.List;

@@ -68,6 +68,8 @@ class LineSearchTest {
         "| logfmt host, fwd_ip=\"fwd\" → at=info host=g.net fwd=\"1.2.3.4\" → {fwd_ip=1.2.3.4,"
             + " host=g.net}",
         "| logfmt → a=1 job=x foo=bar=buzz fo\"o=bar alone b= c=2 → {a=1, c=2, job_extracted=x}",
+        "| logfmt | a=`it's` → a=\"it\\'s\" → {a=it's}",
+        "| json → {\"job\":{\"\":1}} → {job__extracted=1}",
         "| logfmt --strict → a=1 =x b=2 → {__error__=LogfmtParserErr, __error_details__=malformed"
             + " pair, a=1}",
         "| logfmt --keep-empty → alone b= c=\"\" → {alone=, b=, c=}",

@@ -131,7 +131,12 @@ final class PlainJson {
     for (char letter = next(); letter != '"'; letter = next()) {
       if (letter == '\\') {
         char escaped = next();
-        letter = escaped == 'n' ? '\n' : escaped;
+        letter =
+            switch (escaped) {
+              case 'n' -> '\n';
+              case 'u' -> (char) Integer.parseInt("" + next() + next() + next() + next(), 16);
+              default -> escaped;
+            };
       }
       string.append(letter);
     }

@@ -69,7 +69,8 @@ record RandomLines(SplittableRandom random) {
 
   private String json() {
     List<String> fields = new ArrayList<>();
-    add(fields, "\"level\": \"" + level() + "\"");
+    String level = pick(level(), level(), "w\\u0061rn", "\\u0069nfo\",\"level\":\"warn");
+    add(fields, "\"level\": \"" + level + "\"");
     add(fields, "\"app\":\"own\"");
     add(fields, "\"n\":" + pick("1", "-2.5", "40", "null", "true"));
     add(fields, "\"dur\":\"" + duration() + "\"");

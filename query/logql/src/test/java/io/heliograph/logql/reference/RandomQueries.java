@@ -93,7 +93,7 @@ record RandomQueries(SplittableRandom random) {
       case 4 -> "__error__" + pick("=\"\"", "!=\"\"", "=~\"JSON.*\"");
       default ->
           pick("level", "app", "app_extracted", "method", "x")
-              + pick("=\"info\"", "!=\"\"", "=~\"w.*|o.*\"", "!~\".+r\"");
+              + pick("=\"info\"", "=~\"warn|GET\"", "!=\"\"", "=~\"w.*|o.*\"", "!~\".+r\"");
     };
   }
 

@@ -140,7 +140,7 @@ public final class ExactLineFilter {
     String name = matcher.name();
     if (RecordLabels.OF_FIELDS.contains(name)
         || name.startsWith("__")
-        || name.endsWith("_extracted")) {
+        || name.endsWith(Stage.SUFFIX)) {
       throw rejection("the label " + name, "a label that is an attribute");
     }
     // Every stream has a service label, so no record attribute can override it.

@@ -2,6 +2,7 @@ package io.heliograph.query.logql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterators;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetLogPatternsRequest;
@@ -17,6 +18,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.Ticks;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.logs.v1.LogsData;
 import java.nio.charset.StandardCharsets;
@@ -125,6 +127,40 @@ class LogqlRandomizedTest {
         checkSeries(api, reference, "sum by (x) (bytes_over_time({} " + stages + " [1m]))");
       }
     }
+  }
+
+  /** Each page has one record, so the index rules out most of them. */
+  @Test
+  void filtersOnFields_skipPages_andEqualRowByRowEvaluation(@TempDir Path directory) {
+    List<LogsData> requests = new RandomRecords(random, true).spellings(Telemetry.START_UNIX_NANOS);
+    try (QueryFixture fixture = new QueryFixture(directory)) {
+      LogServiceBlockingStub api = fixture.stub(LogServiceBlockingStub.class);
+      for (LogsData request : requests) {
+        fixture.send(Signal.LOGS, QueryFixture.TENANT, request);
+        fixture.tick();
+        fixture.checkpoint();
+      }
+      RowByRow reference =
+          new RowByRow(
+              query(api, "{}", 10_000).reversed().stream().map(LogqlRandomizedTest::line).toList());
+      for (int i = 0; i < Rounds.of(60, 3_000); i++) {
+        String text = queries.ofFields();
+        checkLines(api, reference, text);
+        checkSeries(
+            api, reference, "sum by (x) (count_over_time(" + text + queries.errors() + " [1m]))");
+      }
+      long escaped =
+          reference.lines().stream()
+              .filter(line -> new String(line.text(), StandardCharsets.UTF_8).contains("\\u"))
+              .count();
+      assertThat(pagesDecoded(api, "{} | json | x=`absent`")).isEqualTo(escaped);
+    }
+  }
+
+  private static long pagesDecoded(LogServiceBlockingStub api, String text) {
+    return Iterators.getLast(api.queryLogs(QueryLogsRequest.newBuilder().setQuery(text).build()))
+        .getStatistics()
+        .getPagesDecoded();
   }
 
   @Test

@@ -70,6 +70,34 @@ public record RandomLogql(SplittableRandom random) {
     return query.toString();
   }
 
+  /** A query for {@link RandomRecords#spellings}. */
+  String ofFields() {
+    return "{}"
+        + one("", "", "", " | unpack", " | decolorize", " | drop x", " != `a=1`")
+        + one(" | json", " | json x", " | logfmt", " | json | logfmt", " | pattern `x=<x>`")
+        + one("", "", "", " | line_format `x={{.a}}`", " | label_format x=`rejected`")
+        + " | "
+        + ofField()
+        + one("", "", " or " + ofField(), " and " + ofField());
+  }
+
+  private String ofField() {
+    return one(
+        "x=`order/1 filled`",
+        "x=`order/1 filled`",
+        "x=`rejected`",
+        "x=`it's`",
+        "x=\"tab\\tquote\\\"Börse\"",
+        "x=~`rejected|order.*filled`",
+        "x=~`(?i)REJECTED`",
+        "x=~`rejected|`",
+        "x!=`rejected`",
+        "x_extracted=`rejected`",
+        "a=`0012345678`",
+        "a=`12345678901234567890123`",
+        "a > 1");
+  }
+
   private String condition() {
     String comparison = one("=", "=", "!=", "=~", "!~");
     String value = one(VALUES);

@@ -84,6 +84,47 @@ public record RandomRecords(SplittableRandom random, boolean hasPlainServices) {
         .build();
   }
 
+  /** One request for each way to give the label x a value, most of them {@code order/1 filled}. */
+  List<LogsData> spellings(long unixNanos) {
+    List<LogRecord.Builder> records = new ArrayList<>();
+    for (String line :
+        List.of(
+            "{\"x\":\"order/1 filled\"}",
+            "{\"x\":\"order\\/1\ufffdfilled\"}",
+            "{\"x\":\"\\u006frder/1 fi\\u006Cled\",\"cut",
+            "{\"x\":\"rejected\",\"x\":\"order/1 filled\"}",
+            "{\"x\":\"tab\\tquote\\\"Börse\",\"a\":0012345678}",
+            "{\"a\":12345678901234567890123,\"x\":\"tab\\tquote\\\"B\\u00f6rse\"}",
+            "{\"x\":\"\",\"a\":\"rejected\",\"_entry\":\"x=rejected\"}",
+            "{\"_entry\":\"x=\\\"re\\\\u006aected\\\"\"}",
+            "x=\"order/1 filled\" a=0012345678",
+            "x=\"order/1\\u0020fille\\u0064\"",
+            "x=re\u001b[0mjected",
+            "x=\"it\\'s\"",
+            "a=1 x=rejected")) {
+      records.add(LogRecord.newBuilder().setBody(AnyValue.newBuilder().setStringValue(line)));
+    }
+    KeyValue.Builder x = KeyValue.newBuilder().setKey("x");
+    x.getValueBuilder().setStringValue("order/1 filled");
+    records.add(records.getLast().clone().addAttributes(x));
+    AnyValue.Builder body = AnyValue.newBuilder();
+    records.add(
+        LogRecord.newBuilder()
+            .setBody(body.setKvlistValue(KeyValueList.newBuilder().addValues(x))));
+    records.add(
+        LogRecord.newBuilder().setBody(body.setBytesValue(ByteString.copyFromUtf8("x=rejected"))));
+    List<LogsData> requests = new ArrayList<>();
+    for (LogRecord.Builder record : records) {
+      LogsData.Builder request = LogsData.newBuilder();
+      request
+          .addResourceLogsBuilder()
+          .addScopeLogsBuilder()
+          .addLogRecords(record.setTimeUnixNano(unixNanos + requests.size()));
+      requests.add(request.build());
+    }
+    return requests;
+  }
+
   private Resource resource() {
     Resource.Builder resource =
         Resource.newBuilder()

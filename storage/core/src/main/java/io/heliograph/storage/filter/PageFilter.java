@@ -1,7 +1,5 @@
 package io.heliograph.storage.filter;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.budget.SearchBudget;
@@ -10,7 +8,9 @@ import io.heliograph.storage.page.RowSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A filter compiled for evaluation on pages: constants are encoded, words tokenized and regular
@@ -33,7 +33,8 @@ public final class PageFilter {
   private record Or(List<Node> parts) implements Node {}
 
   /**
-   * A text search among alternatives, or a negated one. It has not selected the page, so the index is consulted before the strings are decoded.
+   * A text search among alternatives, or a negated one. It has not selected the page, so the index
+   * is consulted before the strings are decoded.
    */
   private record Guarded(Filter filter, Node part) implements Node {}
 

@@ -1,15 +1,15 @@
 package io.heliograph.storage.filter;
 
-import static java.util.stream.Collectors.joining;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.jspecify.annotations.Nullable;
+import static java.util.stream.Collectors.joining;
+
 import io.heliograph.base.encoding.Bytes;
-import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Matches consecutive words. Bit i of the state means that the phrase's words up to index i were
@@ -56,12 +56,15 @@ final class PhrasePredicate
             && words.stream().allMatch(PhrasePredicate::isConstant);
     this.neighbours =
         IntStream.range(0, decodesLetters ? 0 : words.size())
-            .mapToObj(i -> new WordNeighbours(words.get(i).toArray(), isPrefix(i), ignoresVariables))
+            .mapToObj(
+                i -> new WordNeighbours(words.get(i).toArray(), isPrefix(i), ignoresVariables))
             .toArray(WordNeighbours[]::new);
     this.spaced =
         neighbours.length > 1 && ignoresVariables
             ? new WordNeighbours(
-                words.stream().map(Bytes::utf8).collect(joining(" ")).getBytes(UTF_8), lastIsPrefix, true)
+                words.stream().map(Bytes::utf8).collect(joining(" ")).getBytes(UTF_8),
+                lastIsPrefix,
+                true)
             : null;
     this.lastWordBit = 1L << (words.size() - 1);
   }
@@ -74,7 +77,9 @@ final class PhrasePredicate
   @Override
   public boolean text(byte[] data, int offset, int length) {
     TemplateMatch match = byNeighbours(data, offset, offset + length);
-    return match == TemplateMatch.SOME ? tokenized(data, offset, length) : match == TemplateMatch.ALL;
+    return match == TemplateMatch.SOME
+        ? tokenized(data, offset, length)
+        : match == TemplateMatch.ALL;
   }
 
   /** Neighbours rule out a phrase that lacks a word, but confirm only its usual spelling. */

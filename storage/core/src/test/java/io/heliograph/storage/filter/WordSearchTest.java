@@ -1,30 +1,30 @@
 package io.heliograph.storage.filter;
 
-import io.heliograph.storage.attribute.Values;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.regex.Pattern;
-import io.heliograph.testkit.Rounds;
-import io.heliograph.base.text.Escapes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.text.Escapes;
+import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WordSearchTest {
 
@@ -143,7 +143,9 @@ class WordSearchTest {
   void alternative_ids_read_their_column_once() {
     Field id = Field.intrinsic("id");
     List<Filter> ids =
-        IntStream.range(0, 100).mapToObj(i -> Filter.equal(id, Value.of(Bytes.utf8("" + i)))).toList();
+        IntStream.range(0, 100)
+            .mapToObj(i -> Filter.equal(id, Value.of(Bytes.utf8("" + i))))
+            .toList();
     List<Field> resolved = new ArrayList<>();
     ColumnResolver page =
         new ColumnResolver() {

@@ -1,23 +1,23 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.base.process.MemoryBudget;
-import io.heliograph.storage.budget.SearchBudget;
-import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -85,7 +85,8 @@ class ColumnCacheTest {
   }
 
   @Test
-  void reader_is_charged_for_the_parts_that_it_reads_with_and_without_the_cache() throws IOException {
+  void reader_is_charged_for_the_parts_that_it_reads_with_and_without_the_cache()
+      throws IOException {
     Random random = new Random(1);
     byte[] page =
         page(

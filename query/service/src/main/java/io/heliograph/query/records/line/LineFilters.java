@@ -7,6 +7,7 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
+import io.heliograph.logql.pipeline.FieldFilter;
 import io.heliograph.logql.pipeline.LineFilterTranslation;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.logql.pipeline.Pipeline;
@@ -17,6 +18,7 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.AttributeNaming;
+import io.heliograph.regex.Requirement;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.AttributeKey;
@@ -94,7 +96,23 @@ public final class LineFilters {
         .filter(matcher -> !LogQuery.isSearch(matcher))
         .forEach(matcher -> filters.add(label(matcher)));
     request.filters().forEach(stage -> filters.add(stage(stage, ofLine)));
+    for (FieldFilter filter : request.fieldFilters()) {
+      // A rendered line escapes only control characters, which are no part of these texts.
+      filters.add(
+          any(
+              List.of(
+                  condition(filter.stored()),
+                  ofLine.apply(Stage.LineFilter.containing(filter.texts())),
+                  new Filter.Substring(BODY, FieldFilter.ESCAPE, false))));
+    }
     return all(filters);
+  }
+
+  /** Selects the pages in which a line may contain a string. */
+  static Filter pagesWith(Requirement.Text text) {
+    return Filter.or(
+        new Filter.Substring(BODY, text.text(), text.ignoreCase()),
+        new Filter.Substring(NON_STRING_BODY, text.text(), text.ignoreCase()));
   }
 
   /**
@@ -219,7 +237,7 @@ public final class LineFilters {
       case RecordLabels.TRACE_ID -> either(name, text, id(name, text, 32));
       case RecordLabels.SPAN_ID -> either(name, text, id(name, text, 16));
       default ->
-          RecordLabels.OF_FIELDS.contains(name) || name.endsWith("_extracted")
+          RecordLabels.OF_FIELDS.contains(name) || name.endsWith(Stage.SUFFIX)
               ? Filter.ALL
               : attribute(name, text);
     };

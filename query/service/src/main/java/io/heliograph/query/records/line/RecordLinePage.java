@@ -179,6 +179,11 @@ public final class RecordLinePage implements LinePage {
   }
 
   @Override
+  public boolean mayContain(Requirement.Text text) {
+    return page.canMatch(LineFilters.pagesWith(text));
+  }
+
+  @Override
   public RowSet matchingLines(RowSet among, LineTest test) {
     return lines(among, test, row -> passesRendered(row, test));
   }

@@ -43,7 +43,7 @@ public final class EntryBytes {
     this(new byte[0], length, partLength, parts);
   }
 
-  private EntryBytes(byte[] content, int length, int partLength, SectionReader[] parts) {
+  private EntryBytes(byte[] content, int length, int partLength, @Nullable SectionReader[] parts) {
     this.length = length;
     this.content = content;
     this.parts = parts;
@@ -53,8 +53,8 @@ public final class EntryBytes {
   }
 
   /**
-   * Returns the bytes for another reader, after {@link #all}. It reports the parts that it reads, so
-   * that a query has the same cost in its limits with and without the cache.
+   * Returns the bytes for another reader, after {@link #all}. It reports the parts that it reads,
+   * so that a query has the same cost in its limits with and without the cache.
    */
   public EntryBytes view() {
     return parts.length == 0 ? this : new EntryBytes(content, length, partLength, parts);
