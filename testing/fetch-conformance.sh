@@ -30,6 +30,9 @@ copy promql/promqltest/testdata conformance/promql
 copy cmd/promtool/testdata conformance/promql-rules
 copy web/api/v1/testdata/openapi_3.2_golden.yaml conformance/http-api/prometheus-openapi_3.2.yaml
 
+fetch grafana/loki 49cc52b0b7befa0cfe660dafc47edb05f843e831
+copy pkg/logql/internal/logqltest/testdata conformance/logql
+
 fetch tsouza/cerberus 7439ff1a47c5ff0eab5b508b9365c6ccec79d282
 copy test/consumer-corpus/grafana-12.2.9 conformance/grafana
 
