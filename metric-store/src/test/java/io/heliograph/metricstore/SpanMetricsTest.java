@@ -12,6 +12,8 @@ import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.span.LatencyThresholds;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.filter.Field;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.trace.SqlDriverStep;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -262,7 +264,7 @@ class SpanMetricsTest {
       harness.pass(wait);
       harness.store().checkpoint();
       assertThat(points())
-          .filteredOn(point -> point.matches("traces_spanmetrics_(delayed_)?(calls|latency)[{].*"))
+          .filteredOn(point -> point.matches("traces_spanmetrics_(calls|latency)[{].*"))
           .map(point -> point.replaceAll(".*} ", ""))
           .containsExactly("@-89990 1", "@10 4", "@-89990 1 in 0.001 s", "@10 4 in 0.004 s");
     }
@@ -289,7 +291,7 @@ class SpanMetricsTest {
         harness
             .store()
             .scanSeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget())) {
-      scan.omitLateSpans();
+      scan.readForDetection();
       try (SeriesScan.Reader reader = scan.reader()) {
         for (SelectedSeries series : scan.select(Filter.ALL)) {
           SeriesPoints of = reader.readWhole(series);
@@ -343,6 +345,34 @@ class SpanMetricsTest {
 
     assertThat(Lists.reverse(List.copyOf(scoredCalls().values())).subList(0, 3))
         .containsOnly((long) exportSeconds);
+  }
+
+  @Test
+  void copiesOfLateSpans_areSeenOnlyByDetection_andAreDeletedWithTheirOriginals() {
+    send(Spans.span("a", start, MILLI));
+    harness.pass(Duration.ofSeconds(100));
+    sendEachSecond(60, 70);
+
+    for (Duration wait : List.of(Duration.ofSeconds(30), Duration.ofDays(2))) {
+      harness.pass(wait);
+      harness.store().checkpoint();
+      assertThat(scoredCalls()).isEqualTo(Map.of(10L, 1L, 100L, 10L));
+      assertThat(points())
+          .filteredOn(point -> point.matches("traces_.*_calls[{].*"))
+          .map(point -> point.replaceAll(".*} ", ""))
+          .containsExactly("@10 1", "@70 10");
+      assertThat(
+              harness
+                  .store()
+                  .listMetrics(
+                      TenantScope.all(TENANT), "calls", 0, Long.MAX_VALUE, StoreHarness.budget())
+                  .metrics())
+          .map(MetricList.Entry::seriesCount)
+          .containsExactly(1L);
+    }
+    Filter calls = Filter.equal(Field.intrinsic("name"), Value.of("traces_spanmetrics_calls"));
+    var _ = harness.requestDeletion(TENANT, calls, 0, Long.MAX_VALUE);
+    assertThat(scoredCalls()).isEmpty();
   }
 
   @Test

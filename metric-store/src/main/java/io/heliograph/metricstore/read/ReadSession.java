@@ -95,7 +95,8 @@ public final class ReadSession implements AutoCloseable {
   /** Records which metrics are read; null for a survey. */
   private @Nullable ReadMetricNames reads;
 
-  private boolean hasLateSpans = true;
+  private final DelayedSeries delayed = new DelayedSeries();
+  private boolean isForDetection;
 
   private ReadSession(
       ServiceScope scope,
@@ -193,7 +194,8 @@ public final class ReadSession implements AutoCloseable {
   /** Whether the read includes a series of the store. */
   boolean includes(SeriesIndex index, int series) {
     Optional<Predicate<SeriesParts>> condition = environment.condition();
-    return (included == null || included.includes(index, series))
+    return (isForDetection || !delayed.contains(index, series))
+        && (included == null || included.includes(index, series))
         && (condition.isEmpty() || condition.get().test(index.parts(series)));
   }
 
@@ -274,13 +276,13 @@ public final class ReadSession implements AutoCloseable {
     warnings.add(reason);
   }
 
-  /** See {@link SeriesScan#omitLateSpans}. */
-  void omitLateSpans() {
-    hasLateSpans = false;
+  /** See {@link SeriesScan#readForDetection}. */
+  void readForDetection() {
+    isForDetection = true;
   }
 
-  boolean hasLateSpans() {
-    return hasLateSpans;
+  boolean isForDetection() {
+    return isForDetection;
   }
 
   /** The distinct matching series. */
@@ -305,7 +307,7 @@ public final class ReadSession implements AutoCloseable {
       other.rows.skipLists();
     }
     other.reads = reads;
-    other.hasLateSpans = hasLateSpans;
+    other.isForDetection = isForDetection;
     sources.forEach(source -> other.sources.add(source.fork(other)));
     other.rows.shareCache();
     return other;

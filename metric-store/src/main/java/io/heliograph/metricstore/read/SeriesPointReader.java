@@ -91,7 +91,7 @@ final class SeriesPointReader {
     SeriesPoints sums = SeriesPoints.join(series.shape(), pieces);
     pieces.clear();
     if (series.isOfSpans()) {
-      sums = session.hasLateSpans() ? SpanShares.withLateAdded(sums) : SpanShares.withoutLate(sums);
+      sums = session.isForDetection() ? SpanShares.withoutLate(sums) : SpanShares.withLateAdded(sums);
     }
     if (sums.size() > 0) {
       sink.accept(series.hasShares() ? SpanShares.withSlowestExemplars(sums) : sums);

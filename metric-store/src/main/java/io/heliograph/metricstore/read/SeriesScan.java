@@ -299,11 +299,12 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * Makes later readers and copiers return the points of span metrics as they were when their steps
-   * closed. These do not depend on the time of the read.
+   * Makes later selections, readers and copiers return span metrics that do not depend on the time
+   * of the read. Points are as they were when their steps closed, and further series have steadily
+   * late spans in the step of their arrival. No other read sees those series.
    */
-  public void omitLateSpans() {
-    session.omitLateSpans();
+  public void readForDetection() {
+    session.readForDetection();
   }
 
   /** Opens a reader for the calling thread. */

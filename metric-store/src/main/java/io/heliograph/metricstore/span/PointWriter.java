@@ -56,7 +56,11 @@ final class PointWriter {
   private void beginRequest() {
     out.reset();
     out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
-    out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME).end();
+    out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME);
+    if (timing == Timing.DELAYED) {
+      out.string(OtlpTag.Scope.VERSION, SpanShares.DELAYED_VERSION);
+    }
+    out.end();
   }
 
   /** Passes on the points so far. No metric may be open. */
@@ -90,7 +94,7 @@ final class PointWriter {
   @CanIgnoreReturnValue
   private WireWriter begin(String name, String description, String unit, int dataTag) {
     out.begin(OtlpTag.ScopeItems.ITEMS)
-        .string(OtlpTag.Metric.NAME, timing == Timing.DELAYED ? SpanShares.delayedName(name) : name)
+        .string(OtlpTag.Metric.NAME, name)
         .string(OtlpTag.Metric.DESCRIPTION, description)
         .stringUnlessDefault(OtlpTag.Metric.UNIT, unit);
     return out.begin(dataTag).varint(OtlpTag.MetricData.AGGREGATION_TEMPORALITY, DELTA);

@@ -35,12 +35,22 @@ public final class SpanShares {
   public static final Filter SERIES =
       Filter.equal(Field.intrinsic("scope_name"), Value.of(SpanMetricsScope.NAME));
 
-  private static final byte[] SCOPE = scopeMessage();
+  /**
+   * The scope version of the sums of {@link DelayedStep}. Their series have the names and labels of
+   * the originals, so a deletion or a retention rule removes both.
+   */
+  static final String DELAYED_VERSION = "delayed";
+
+  private static final byte[] SCOPE = scopeMessage("");
+  private static final byte[] DELAYED_SCOPE = scopeMessage(DELAYED_VERSION);
 
   private SpanShares() {}
 
-  private static byte[] scopeMessage() {
-    return new WireWriter(32).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME).toByteArray();
+  private static byte[] scopeMessage(String version) {
+    return new WireWriter(32)
+        .string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME)
+        .stringUnlessDefault(OtlpTag.Scope.VERSION, version)
+        .toByteArray();
   }
 
   /** Whether a series with this scope part is a span metric. */
@@ -50,12 +60,12 @@ public final class SpanShares {
 
   /** Whether a series with this InstrumentationScope is a span metric. */
   public static boolean isScope(OtlpBytes scope) {
-    return Arrays.equals(scope.array(), SCOPE);
+    return Arrays.equals(scope.array(), SCOPE) || Arrays.equals(scope.array(), DELAYED_SCOPE);
   }
 
-  /** The name under which a metric has the sums of {@link DelayedStep}. */
-  public static String delayedName(String name) {
-    return name.replace("spanmetrics_", "spanmetrics_delayed_").replace("graph_", "graph_delayed_");
+  /** Whether a series with this scope part has the sums of {@link DelayedStep}. */
+  public static boolean isDelayedScope(byte[] part) {
+    return Arrays.equals(SeriesParts.scope(part).array(), DELAYED_SCOPE);
   }
 
   /** Whether a point of a span metric with this time is a late share. */

@@ -6,6 +6,6 @@ enum Timing {
   ON_TIME,
   /** The sums are added to a step that closed earlier; see {@link LateSteps}. */
   LATE,
-  /** The sums get metric names of their own; see {@link DelayedStep}. */
+  /** The sums go to series that only anomaly detection reads; see {@link DelayedStep}. */
   DELAYED
 }

@@ -135,7 +135,6 @@ class SameAnswersIT {
         comparison.flush();
       }
     }
-    comparison.deleteDelayedMetrics();
     comparison.awaitStores();
     return comparison;
   }

@@ -84,7 +84,7 @@ record SpanStepReads(Filter filter, TimeRange steps, boolean needsClosedSteps) {
   private List<Long> scan(StoredMetrics series, Call call, Consumer<SeriesScan> reader) {
     try (SeriesScan scan = open(series, call, steps.startUnixNanos(), steps.endUnixNanos())) {
       List<Warning> known = scan.statistics().warnings();
-      scan.omitLateSpans();
+      scan.readForDetection();
       reader.accept(scan);
       // Errors during the read have no time range of their own.
       boolean hasReadErrors = !known.containsAll(scan.statistics().warnings());

@@ -62,14 +62,6 @@ public final class Comparison {
     all.forEach(endpoint -> endpoint.open("AdminService/Flush", "", false).next());
   }
 
-  /** Deletes the metrics that depend on the shards; see {@code exceptions.txt}. */
-  public void deleteDelayedMetrics() {
-    String request =
-        "filter { condition { intrinsic: 'name' comparison: COMPARISON_MATCHES"
-            + " value { string_value: 'traces_.*_delayed_.*' } } }";
-    all.forEach(endpoint -> endpoint.open("AdminService/DeleteDataPoints", request, false).next());
-  }
-
   /** Waits until all stores have applied the acknowledged requests. */
   public void awaitStores() {
     for (String rpc :

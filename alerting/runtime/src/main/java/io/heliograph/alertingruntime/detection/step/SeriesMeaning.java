@@ -79,7 +79,7 @@ sealed interface SeriesMeaning {
       String namespace = labels.getOrDefault(SpanMetricsScope.namespaceKey(label), "");
       labels.computeIfPresent(label, (_, plain) -> naming.apply(new ServiceId(namespace, plain)));
     }
-    String name = metric.name().replaceAll("_delayed|_total$", "");
+    String name = metric.name().replaceFirst("_total$", "");
     return switch (metric.type()) {
       case HISTOGRAM -> ofHistogram(name, labels);
       case EXPONENTIAL_HISTOGRAM ->

@@ -12,7 +12,6 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
-import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.spans.Traces;
@@ -105,8 +104,7 @@ public final class StoredSteps {
   }
 
   private static Filter named(List<String> names) {
-    Stream<String> all = Stream.concat(names.stream(), names.stream().map(SpanShares::delayedName));
-    return new Filter.In(Field.intrinsic("name"), all.map(Value::of).toList());
+    return new Filter.In(Field.intrinsic("name"), names.stream().map(Value::of).toList());
   }
 
   /**
