@@ -11,9 +11,9 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.span.LatencyThresholds;
+import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
-import io.heliograph.storage.filter.Field;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.trace.SqlDriverStep;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -286,6 +286,10 @@ class SpanMetricsTest {
 
   /** The calls of each step as anomaly detection reads them, by the second of its end. */
   private Map<Long, Long> scoredCalls() {
+    return scored("_calls");
+  }
+
+  private Map<Long, Long> scored(String nameSuffix) {
     Map<Long, Long> calls = new TreeMap<>();
     try (SeriesScan scan =
         harness
@@ -296,9 +300,10 @@ class SpanMetricsTest {
         for (SelectedSeries series : scan.select(Filter.ALL)) {
           SeriesPoints of = reader.readWhole(series);
           for (int i = 0;
-              i < of.size() && series.parts().metricMessage().name().endsWith("_calls");
+              i < of.size() && series.parts().metricMessage().name().endsWith(nameSuffix);
               i++) {
-            calls.merge((of.timeUnixNanos(i) - start) / seconds(1), of.valueBits(i), Long::sum);
+            calls.merge(
+                (of.timeUnixNanos(i) - start) / seconds(1), Math.round(of.value(i)), Long::sum);
           }
         }
       }
@@ -333,10 +338,10 @@ class SpanMetricsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {10, 60})
+  @ValueSource(ints = {10, 60, 180})
   void steadilyLateSpans_reachDetectionAtTheirRate(int exportSeconds) {
     send("punctual", Spans.span("a", start, MILLI));
-    harness.pass(Duration.ofSeconds(100));
+    harness.pass(Duration.ofSeconds(exportSeconds + 40));
     for (int from = 0; from < 4 * exportSeconds; from += exportSeconds) {
       sendEachSecond(from, from + exportSeconds);
       restart();
@@ -588,6 +593,31 @@ class SpanMetricsTest {
             "client=shop server=cart } @10 10",
             "client=cart server=stock } @10 10",
             "client=cart connection_type=database server=redis } @10 10");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void samplingVariance_reachesOnlyDetection_alsoFromALateRoot(int steps) {
+    Span.SpanKind server = Span.SpanKind.SPAN_KIND_SERVER;
+    send("cart", part(server, 2, 1, start));
+    passSteps(steps);
+    send("shop", named(server, 1, 0, "SampleRate", "10"));
+    restart();
+    passSteps(5);
+
+    assertThat(scored("_sampling_variance").values()).containsExactly(2 * 10 * 9L);
+    assertThat(points()).noneMatch(point -> point.contains("variance"));
+  }
+
+  @Test
+  void samplingVariance_behindATailSampler_followsTheMeanProbability() {
+    send(Spans.failed(Spans.span("a", start, MILLI)));
+    restart();
+    send(Spans.span("a", start, MILLI).setTraceState("ot=th:f"));
+    passSteps(5);
+
+    // The mean of 1 and 1/16 is that of the weight 32/17, and 17 * (32/17 - 1) is 15.
+    assertThat(scored("_sampling_variance")).isEqualTo(Map.of(10L, 15L));
   }
 
   @Test

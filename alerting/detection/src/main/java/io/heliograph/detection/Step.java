@@ -39,12 +39,29 @@ public record Step(
    * @param spans the number of spans or, for an error pattern, its occurrences
    * @param sumLogMillis sum of the natural logarithms of their durations in milliseconds
    * @param durations the duration histogram, which may cover only some of the spans, or none
+   * @param weight the sampling weight of an observed span, which the other values include; 1 if the
+   *     spans are not sampled, or if that is unknown
    */
   public record Counts(
-      Operation operation, long spans, long errors, double sumLogMillis, DurationCounts durations) {
+      Operation operation,
+      long spans,
+      long errors,
+      double sumLogMillis,
+      DurationCounts durations,
+      double weight) {
 
     /** A multiple of 2<sup>-20</sup> like the stored logarithms, so that sums stay exact. */
     private static final double LOG_THOUSAND = Math.rint(StrictMath.log(1_000) * 0x1p20) * 0x1p-20;
+
+    /** Counts without a sampling weight. */
+    public Counts(
+        Operation operation,
+        long spans,
+        long errors,
+        double sumLogMillis,
+        DurationCounts durations) {
+      this(operation, spans, errors, sumLogMillis, durations, 1);
+    }
 
     /** Counts without a histogram. */
     public Counts(Operation operation, long spans, long errors, double sumLogMillis) {
@@ -75,7 +92,11 @@ public record Step(
     public Counts in(String environment) {
       return environment.equals(operation.environment())
           ? this
-          : new Counts(operation.in(environment), spans, errors, sumLogMillis, durations);
+          : new Counts(operation.in(environment), spans, errors, sumLogMillis, durations, weight);
+    }
+
+    public Counts withWeight(double other) {
+      return new Counts(operation, spans, errors, sumLogMillis, durations, other);
     }
 
     public Counts plus(Counts other) {
@@ -84,7 +105,8 @@ public record Step(
           spans + other.spans,
           errors + other.errors,
           sumLogMillis + other.sumLogMillis,
-          durations.plus(other.durations));
+          durations.plus(other.durations),
+          Math.max(weight, other.weight));
     }
   }
 

@@ -184,6 +184,48 @@ class DataQualityTest {
     assertThat(whole.feed(detector, 6)).isNotEmpty();
   }
 
+  /** After an upgrade, the spans of callees have the weight of their root. */
+  @ParameterizedTest
+  @ValueSource(doubles = {3.3, 1000})
+  void weightsThatBegin_openNoIncident_andFaultsAreStillDetected(double weight) {
+    Traffic traffic = new Traffic(1);
+    for (int i = 0; i < 4; i++) {
+      traffic.with("service-" + i, "get", 20 / Math.pow(8, i));
+    }
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < Traffic.DAY + 360; i++) {
+      detector.step(weighted(traffic.next(), 1, random));
+    }
+
+    for (int i = 0; i < 3 * 360; i++) {
+      assertThat(detector.step(weighted(traffic.next(), weight, random)))
+          .as("step %d", i)
+          .isEmpty();
+    }
+
+    traffic.change("service-0", "get", new Change(1, 0.2, 1));
+    for (int i = 0; i < 6; i++) {
+      detector.step(weighted(traffic.next(), weight, random));
+    }
+    assertThat(detector.incidents()).map(Incident::root).containsExactly("service-0");
+  }
+
+  /** A twentieth of the spans have an exception. */
+  private static Step weighted(Step step, double weight, SplittableRandom random) {
+    List<Step.Counts> counts = new ArrayList<>();
+    for (Step.Counts one : step.counts()) {
+      long spans = Math.round(weight * one.spans());
+      double logs = one.sumLogMillis() / one.spans() * spans;
+      counts.add(
+          new Step.Counts(one.operation(), spans, Math.round(weight * one.errors()), logs)
+              .withWeight(weight));
+      long thrown = random.doubles(one.spans()).filter(chance -> chance < 0.05).count();
+      Operation pattern = Operation.Role.ERROR_PATTERN.of(one.operation().service(), "timeout");
+      counts.add(new Step.Counts(pattern, Math.round(weight * thrown), 0, 0));
+    }
+    return step.with(counts, List.of());
+  }
+
   private static Step twentyfold(Step step) {
     List<Step.Counts> counts =
         step.counts().stream()

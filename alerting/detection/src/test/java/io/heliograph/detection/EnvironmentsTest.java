@@ -6,9 +6,11 @@ import io.heliograph.detection.Traffic.Change;
 import io.heliograph.detection.detector.Detector;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each deployment environment has its own baselines. */
 class EnvironmentsTest {
@@ -90,6 +92,71 @@ class EnvironmentsTest {
 
     assertThat(baselines()).containsExactly("shop@production");
     assertThat(detector.health().getFirst().trainingEndUnixSeconds()).isZero();
+  }
+
+  /** Two busy services and a quiet one move, with equal shares in each of so many steps. */
+  @ParameterizedTest
+  @CsvSource({
+    "'', staging, 1",
+    "'', staging, 60",
+    "prod, production, 1",
+    "prod, production, 180",
+    "staging, qa, 12"
+  })
+  void trafficThatMovesToAnotherEnvironment_isNoDrop(String from, String to, int steps) {
+    Map<String, Double> rates = Map.of("a@", 50.0, "b@", 2.0, "c@", 0.05);
+    new TreeMap<>(rates).forEach((service, rate) -> traffic.with(service + from, "get", rate));
+    train(Traffic.DAY + 60 * MINUTE);
+    new TreeMap<>(rates).forEach((service, rate) -> traffic.with(service + to, "get", rate));
+
+    for (int i = 1; i <= steps; i++) {
+      change(new Change(1 - (double) i / steps, 0, 1), "a@" + from, "b@" + from, "c@" + from);
+      change(new Change((double) i / steps, 0, 1), "a@" + to, "b@" + to, "c@" + to);
+      assertThat(traffic.feed(detector, 1)).as("step %d", i).isEmpty();
+    }
+    train(180 * MINUTE);
+
+    change(FAILING, "a@" + to);
+    assertThat(openAfter(2 * MINUTE)).containsExactly("a@" + to);
+  }
+
+  @Test
+  void failover_isNoDrop_butAnOutageAfterItIs() {
+    train(Traffic.DAY + 60 * MINUTE, "shop@prod-us", "shop@prod-eu");
+    change(SILENT, "shop@prod-us");
+    change(new Change(2, 0, 1), "shop@prod-eu");
+    train(10 * MINUTE);
+
+    change(SILENT, "shop@prod-eu");
+    assertThat(openAfter(2 * MINUTE)).contains("shop@prod-eu");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 12, 60})
+  void stagingThatLeavesTheUnnamedSpans_doesNotMakeProductionLookSlow(int steps) {
+    train(Traffic.DAY + 60 * MINUTE, "shop@");
+    traffic.with("shop@prod", "get", 1).with("shop@staging", "get", 4);
+
+    for (int i = 1; i <= steps; i++) {
+      double moved = (double) i / steps;
+      change(new Change(1 - moved, 0, 1), "shop@");
+      change(new Change(moved, 0, 4), "shop@prod");
+      change(new Change(moved, 0, 0.7), "shop@staging");
+      assertThat(traffic.feed(detector, 1)).as("step %d", i).isEmpty();
+    }
+    train(60 * MINUTE);
+  }
+
+  /** Staging has had the traffic of production for some minutes, and then multiplies it. */
+  @ParameterizedTest
+  @CsvSource({"60, 1", "25, 1", "60, 50"})
+  void outage_isADrop_whateverElseHappensInStaging(int minutes, int factor) {
+    train(Traffic.DAY + 60 * MINUTE, "shop@prod");
+    train(minutes * MINUTE, "shop@staging");
+    change(new Change(factor, 0, 1), "shop@staging");
+    change(SILENT, "shop@prod");
+
+    assertThat(openAfter(2 * MINUTE)).containsExactly("shop@prod");
   }
 
   @Test

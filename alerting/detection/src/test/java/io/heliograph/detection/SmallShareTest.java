@@ -128,6 +128,19 @@ class SmallShareTest {
     assertThat(feedSampled(120, 20)).isEmpty();
   }
 
+  /** A history of 40 spans has no failure, but 2.5% of the calls have always failed. */
+  @Test
+  void sampledHistory_countsAsItsSpans_afterTheSamplingHasEnded() {
+    for (int i = 0; i < 40; i++) {
+      Step.Counts span = new Step.Counts(QUOTE, 256, 0, 256 * Math.log(20)).withWeight(256);
+      detector.step(new Step(now, List.of(span), List.of(), List.of()));
+      now += 6 * 60;
+    }
+
+    assertThat(feed(2 * HOUR, 40, 0)).isEmpty();
+    assertThat(feed(2 * MINUTE, 4, 0)).hasSize(1);
+  }
+
   @Test
   void sampledFault_opensAnIncident_onceEnoughSpansHaveFailed() {
     feedSampled(280, 0);

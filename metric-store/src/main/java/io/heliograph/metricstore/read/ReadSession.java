@@ -95,7 +95,7 @@ public final class ReadSession implements AutoCloseable {
   /** Records which metrics are read; null for a survey. */
   private @Nullable ReadMetricNames reads;
 
-  private final DelayedSeries delayed = new DelayedSeries();
+  private final DetectionSeries ofDetection = new DetectionSeries();
   private boolean isForDetection;
 
   private ReadSession(
@@ -194,7 +194,7 @@ public final class ReadSession implements AutoCloseable {
   /** Whether the read includes a series of the store. */
   boolean includes(SeriesIndex index, int series) {
     Optional<Predicate<SeriesParts>> condition = environment.condition();
-    return (isForDetection || !delayed.contains(index, series))
+    return (isForDetection || !ofDetection.contains(index, series))
         && (included == null || included.includes(index, series))
         && (condition.isEmpty() || condition.get().test(index.parts(series)));
   }

@@ -91,7 +91,8 @@ final class SeriesPointReader {
     SeriesPoints sums = SeriesPoints.join(series.shape(), pieces);
     pieces.clear();
     if (series.isOfSpans()) {
-      sums = session.isForDetection() ? SpanShares.withoutLate(sums) : SpanShares.withLateAdded(sums);
+      sums =
+          session.isForDetection() ? SpanShares.withoutLate(sums) : SpanShares.withLateAdded(sums);
     }
     if (sums.size() > 0) {
       sink.accept(series.hasShares() ? SpanShares.withSlowestExemplars(sums) : sums);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DelayedStep {
 
-  /** Older items say nothing about the present. */
+  /** Older items, and older delays, say nothing about the present. */
   private static final long DELAY_NANOS_MAX = Duration.ofMinutes(5).toNanos();
 
   /** The items that arrive steadily during one step lie within this time. */
@@ -32,9 +32,6 @@ final class DelayedStep {
 
   /** The mean delay falls by more per step if a queue is sent 1.5 times as fast as it fills. */
   private static final long JITTER_NANOS = Duration.ofSeconds(5).toNanos();
-
-  /** The time for which a delay is remembered. */
-  private static final long MEMORY_NANOS = Duration.ofMinutes(2).toNanos();
 
   /** The items of further sources are never taken for a backlog. */
   private static final int SOURCES_MAX = 10_000;
@@ -122,7 +119,9 @@ final class DelayedStep {
       step = null;
     }
     sources.replaceAll((_, delays) -> delays.count == 0 ? delays : next(delays, startUnixNanos));
-    sources.values().removeIf(delays -> startUnixNanos - delays.previousUnixNanos >= MEMORY_NANOS);
+    sources
+        .values()
+        .removeIf(delays -> startUnixNanos - delays.previousUnixNanos >= DELAY_NANOS_MAX);
   }
 
   private static Delays next(Delays ended, long startUnixNanos) {

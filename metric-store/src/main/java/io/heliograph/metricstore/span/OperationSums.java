@@ -18,6 +18,9 @@ final class OperationSums {
   /** Precedes the encoded sums of a status that has batches. Other sums have a 1. */
   private static final int WITH_BATCHES = 2;
 
+  /** Added to that byte of the first status if {@link SamplingSums} follow all other sums. */
+  private static final int WITH_SAMPLING = 4;
+
   private final @Nullable DurationSums[] byStatus = new DurationSums[STATUSES];
   private final ExponentialSums exponential = new ExponentialSums();
   private double logMillis;
@@ -25,12 +28,23 @@ final class OperationSums {
   /** By status: the messages of batches, besides the first of each. */
   private final double[] batched = new double[STATUSES];
 
+  /** Null while all spans have had the weight 1. */
+  private @Nullable SamplingSums sampling;
+
   /** The status under which a span with an OTLP status code counts. */
   static int status(int code) {
     return code > 0 && code < STATUSES ? code : 0;
   }
 
-  void add(CountedSpan span, LatencyThresholds thresholds) {
+  /**
+   * @param isInherited whether the span was counted before, and has the weight that it lacked then
+   */
+  void add(CountedSpan span, boolean isInherited, LatencyThresholds thresholds) {
+    if (isInherited) {
+      sampling().inherit(span.weight());
+    } else if (sampling != null || span.weight() > 1) {
+      sampling().add(span.weight());
+    }
     int status = status(span.statusCode());
     int size = span.batchSize();
     long nanos = MessageBatch.nanosPerMessage(span.nanos(), size);
@@ -39,6 +53,18 @@ final class OperationSums {
     add(sums, span.weight() * size, nanos, log);
     sums.compare(span);
     batched[status] += span.weight() * (size - 1);
+  }
+
+  private SamplingSums sampling() {
+    if (sampling == null) {
+      double spans = 0;
+      for (int status = 0; status < STATUSES; status++) {
+        DurationSums sums = byStatus[status];
+        spans += sums == null ? 0 : sums.count() - batched[status];
+      }
+      sampling = new SamplingSums(Math.max(0, spans));
+    }
+    return sampling;
   }
 
   /**
@@ -71,6 +97,9 @@ final class OperationSums {
    * @param sign -1 retracts the other sums
    */
   void include(OperationSums other, int sign) {
+    if (sign > 0 && (sampling != null || other.sampling != null)) {
+      sampling().include(other.sampling());
+    }
     for (int status = 0; status < STATUSES; status++) {
       batched[status] += sign * other.batched[status];
       DurationSums own = byStatus[status];
@@ -99,6 +128,11 @@ final class OperationSums {
     return batched[status];
   }
 
+  /** See {@link SamplingSums}. */
+  double samplingVariance() {
+    return sampling == null ? 0 : sampling.variance();
+  }
+
   /** Sum of the natural logarithms of the durations in milliseconds. */
   double logMillis() {
     return logMillis;
@@ -112,7 +146,8 @@ final class OperationSums {
     out.doubleBits(Double.doubleToRawLongBits(logMillis));
     for (int status = 0; status < STATUSES; status++) {
       DurationSums sums = byStatus[status];
-      out.u8(batched[status] > 0 ? WITH_BATCHES : sums == null ? 0 : 1);
+      int form = batched[status] > 0 ? WITH_BATCHES : sums == null ? 0 : 1;
+      out.u8(status == 0 && sampling != null ? form | WITH_SAMPLING : form);
       if (sums != null) {
         sums.encode(out);
       }
@@ -121,13 +156,19 @@ final class OperationSums {
       }
     }
     exponential.encode(out);
+    if (sampling != null) {
+      sampling.encode(out);
+    }
   }
 
   static OperationSums decode(ByteInput in) {
     OperationSums sums = new OperationSums();
     sums.logMillis = Double.longBitsToDouble(in.doubleBits());
+    boolean hasSampling = false;
     for (int status = 0; status < STATUSES; status++) {
       int form = in.u8();
+      hasSampling |= (form & WITH_SAMPLING) != 0;
+      form &= ~WITH_SAMPLING;
       if (form != 0) {
         sums.byStatus[status] = DurationSums.decode(in);
       }
@@ -136,6 +177,7 @@ final class OperationSums {
       }
     }
     sums.exponential.decode(in);
+    sums.sampling = hasSampling ? SamplingSums.decode(in) : null;
     return sums;
   }
 }

@@ -58,7 +58,7 @@ final class PointWriter {
     out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
     out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME);
     if (timing == Timing.DELAYED) {
-      out.string(OtlpTag.Scope.VERSION, SpanShares.DELAYED_VERSION);
+      out.string(OtlpTag.Scope.VERSION, SpanShares.DETECTION_VERSION);
     }
     out.end();
   }

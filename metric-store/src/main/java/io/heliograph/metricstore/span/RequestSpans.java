@@ -85,54 +85,57 @@ final class RequestSpans implements DecodedRequest {
   private Runnable pair(TenantSteps steps, boolean withLocations) {
     List<CallPairing.Call> completed = steps.calls().pair(calls);
     return () -> {
-      for (CountedSpan span : spans) {
-        count(span, steps, steps.step(span.countedUnixNanos()), withLocations, key);
-      }
+      Counter counter = new Counter(steps, withLocations, /* isInherited= */ false, key);
+      spans.forEach(counter::count);
       steps.takeWeights(spans, withLocations);
       if (ends.getMin() < steps.closedEndUnixNanos()) {
-        countDelayed(steps, withLocations);
+        spans.forEach(counter::countDelayed);
       }
       steps.calls().count(calls, completed);
     };
   }
 
-  private void countDelayed(TenantSteps steps, boolean withLocations) {
-    spans.forEach(span -> countDelayed(span, steps, withLocations, key));
-  }
-
-  private static void countDelayed(
-      CountedSpan span, TenantSteps steps, boolean withLocations, StepKey key) {
-    OpenStep step =
-        steps.delayedStep(DelayedStep.SPANS, span.origin().service(), span.countedUnixNanos());
-    if (step != null) {
-      count(span, steps, step, withLocations, key);
-    }
-  }
-
-  /** Counts a span without its call. */
+  /** Counts a span again with the weight that it has inherited, without its call. */
   static void countAgain(CountedSpan span, TenantSteps steps, boolean withLocations) {
-    StepKey key = new StepKey();
-    count(span, steps, steps.step(span.countedUnixNanos()), withLocations, key);
-    countDelayed(span, steps, withLocations, key);
+    Counter counter = new Counter(steps, withLocations, /* isInherited= */ true, new StepKey());
+    counter.count(span);
+    counter.countDelayed(span);
   }
 
-  private static void count(
-      CountedSpan span, TenantSteps steps, OpenStep step, boolean withLocations, StepKey key) {
-    span.operation().in(step.operations(), steps.known(), key).add(span, steps.thresholds());
-    CountedSpan.Origin origin = span.origin();
-    if (origin.version() != null) {
-      origin.version().in(step.versions(), steps.knownVersions(), key).add(span.weight());
+  private record Counter(
+      TenantSteps steps, boolean withLocations, boolean isInherited, StepKey key) {
+
+    void count(CountedSpan span) {
+      count(span, steps.step(span.countedUnixNanos()));
     }
-    RequestKey<OutcomeSums> instance =
-        withLocations ? origin.instanceWithLocations() : origin.instance();
-    if (instance != null && span.isRequest()) {
-      instance
-          .in(step.instances(), steps.knownInstances(), key)
-          .add(span.weight(), span.statusCode() == OperationSums.ERROR, span.logMillis());
+
+    void countDelayed(CountedSpan span) {
+      OpenStep step =
+          steps.delayedStep(DelayedStep.SPANS, span.origin().service(), span.countedUnixNanos());
+      if (step != null) {
+        count(span, step);
+      }
     }
-    for (int i = 0; i < span.exceptions().size(); i++) {
-      RequestKey<OpenStep.Count> pattern = span.exceptions().get(i);
-      pattern.in(step.errorPatterns(), steps.knownPatterns(), key).add(span.weight());
+
+    private void count(CountedSpan span, OpenStep step) {
+      span.operation()
+          .in(step.operations(), steps.known(), key)
+          .add(span, isInherited, steps.thresholds());
+      CountedSpan.Origin origin = span.origin();
+      if (origin.version() != null) {
+        origin.version().in(step.versions(), steps.knownVersions(), key).add(span.weight());
+      }
+      RequestKey<OutcomeSums> instance =
+          withLocations ? origin.instanceWithLocations() : origin.instance();
+      if (instance != null && span.isRequest()) {
+        instance
+            .in(step.instances(), steps.knownInstances(), key)
+            .add(span.weight(), span.statusCode() == OperationSums.ERROR, span.logMillis());
+      }
+      for (int i = 0; i < span.exceptions().size(); i++) {
+        RequestKey<OpenStep.Count> pattern = span.exceptions().get(i);
+        pattern.in(step.errorPatterns(), steps.knownPatterns(), key).add(span.weight());
+      }
     }
   }
 }

@@ -36,13 +36,14 @@ public final class SpanShares {
       Filter.equal(Field.intrinsic("scope_name"), Value.of(SpanMetricsScope.NAME));
 
   /**
-   * The scope version of the sums of {@link DelayedStep}. Their series have the names and labels of
-   * the originals, so a deletion or a retention rule removes both.
+   * The scope version of the series that only anomaly detection reads, because their values depend
+   * on the shard: the sums of {@link DelayedStep}, and {@link SamplingSums}. They have the labels
+   * of the other series, so a deletion of a name removes both.
    */
-  static final String DELAYED_VERSION = "delayed";
+  static final String DETECTION_VERSION = "detection";
 
   private static final byte[] SCOPE = scopeMessage("");
-  private static final byte[] DELAYED_SCOPE = scopeMessage(DELAYED_VERSION);
+  private static final byte[] DETECTION_SCOPE = scopeMessage(DETECTION_VERSION);
 
   private SpanShares() {}
 
@@ -60,12 +61,12 @@ public final class SpanShares {
 
   /** Whether a series with this InstrumentationScope is a span metric. */
   public static boolean isScope(OtlpBytes scope) {
-    return Arrays.equals(scope.array(), SCOPE) || Arrays.equals(scope.array(), DELAYED_SCOPE);
+    return Arrays.equals(scope.array(), SCOPE) || Arrays.equals(scope.array(), DETECTION_SCOPE);
   }
 
-  /** Whether a series with this scope part has the sums of {@link DelayedStep}. */
-  public static boolean isDelayedScope(byte[] part) {
-    return Arrays.equals(SeriesParts.scope(part).array(), DELAYED_SCOPE);
+  /** Whether a series with this scope part is only for anomaly detection. */
+  public static boolean isDetectionScope(byte[] part) {
+    return Arrays.equals(SeriesParts.scope(part).array(), DETECTION_SCOPE);
   }
 
   /** Whether a point of a span metric with this time is a late share. */

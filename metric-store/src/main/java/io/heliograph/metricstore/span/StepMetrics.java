@@ -5,6 +5,7 @@ import io.heliograph.wire.WireWriter;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Writes a closed step as an OTLP metrics request: one delta point per series, at the end of the
@@ -37,6 +38,34 @@ final class StepMetrics {
     }
     new FeatureMetrics(out, step, points).write();
     points.endRequest();
+    if (timing != Timing.LATE && sampledOperations().findAny().isPresent()) {
+      // Both timings write to the same scope, and one series cannot have two points in a step.
+      points = new PointWriter(out, step, Timing.DELAYED, requests);
+      points.sum(
+          timing == Timing.DELAYED
+              ? "traces_spanmetrics_delayed_sampling_variance"
+              : "traces_spanmetrics_sampling_variance",
+          "Variance that sampling adds to the calls",
+          true,
+          this::samplingVariances);
+      points.endRequest();
+    }
+  }
+
+  private IntStream sampledOperations() {
+    KeyedSums<OperationSums> operations = step.operations();
+    return IntStream.range(0, operations.size())
+        .filter(operation -> operations.at(operation).samplingVariance() > 0);
+  }
+
+  private void samplingVariances() {
+    sampledOperations()
+        .forEach(operation -> {
+          double variance = step.operations().at(operation).samplingVariance();
+          points.beginPoint().float64(OtlpTag.NumberPoint.AS_DOUBLE, variance);
+          points.operationAttributes(OtlpTag.NumberPoint.ATTRIBUTES, operation);
+          out.end();
+        });
   }
 
   /** Writes the metrics that anomaly detection does not read. */

@@ -27,7 +27,8 @@ import java.util.List;
  *   <li>the causes of incidents, their evidence, and idle steps;
  *   <li>silent and lost locations, and the error logs of services (6fe9f85);
  *   <li>the total calls of findings (3e5e425);
- *   <li>the detectors of environments, in place of the requests of each environment.
+ *   <li>the detectors of environments, in place of the requests of each environment; the rates of
+ *       services; and the calls that were not observed.
  * </ol>
  */
 record DetectorStates(StateCopy copy) {
@@ -209,6 +210,7 @@ record DetectorStates(StateCopy copy) {
     }
     copy.bytesSince(3, 2 * WORD);
     copy.bytesSince(4, 2 * WORD); // the history of sampling
+    copy.zeros(2 * WORD); // the rates that show a move to another environment
     return name;
   }
 

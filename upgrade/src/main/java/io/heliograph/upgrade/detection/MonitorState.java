@@ -105,6 +105,7 @@ record MonitorState(StateCopy copy) {
       sparseRunAfter(baseline.getDouble(0), baseline.getDouble(WORD));
     }
     copy.bytesSince(7, 2 * FLAG);
+    copy.zeros(2 * WORD); // unobserved and discounted calls
   }
 
   private void sparseRun() {

@@ -7,8 +7,10 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
 import io.heliograph.alertingruntime.detection.scoring.StateFile;
 import io.heliograph.detection.DetectorSettings;
+import io.heliograph.detection.Incident;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.ServiceHealth;
+import io.heliograph.detection.Step.Counts;
 import io.heliograph.detection.detector.Detector;
 import io.heliograph.upgrade.Conversion.Step;
 import java.io.IOException;
@@ -16,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Release 3e5e425 read versions 1 to 9 itself. Each digest is that of the state that it wrote after
@@ -45,15 +49,15 @@ class StateFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "v2.state, 09e265e3a2a09584",
-    "v3.state, c692ae1058a33d55",
-    "v4.state, 9777aed2d7f40aa2",
-    "v5.state, 9777aed2d7f40aa2",
-    "v6.state, 9777aed2d7f40aa2",
-    "v7.state, 1fe6d999320a87eb",
-    "v8.state, 1000df792b6d0700",
-    "v9.state, a97798736e289b9b",
-    "v10.state, a97798736e289b9b"
+    "v2.state, 503fae8e7ee22619",
+    "v3.state, 31fc2efa9ba48dbc",
+    "v4.state, 835ca74cfdf6f51f",
+    "v5.state, 835ca74cfdf6f51f",
+    "v6.state, 835ca74cfdf6f51f",
+    "v7.state, f6e05d751b1032ad",
+    "v8.state, 855ac8ff480ab9af",
+    "v9.state, d0f48cf902175be4",
+    "v10.state, d0f48cf902175be4"
   })
   void state_keepsItsBaselines(String name, String digest) throws IOException {
     byte[] old = resource(name);
@@ -66,10 +70,10 @@ class StateFilesTest {
   /** Each file has an open incident. */
   @ParameterizedTest
   @CsvSource({
-    "2aa342c.detector, e185a485623ad05e",
-    "064b7a6.detector, 675f933285c8ec6c",
-    "6fe9f85.detector, bd891c07fe9f9919",
-    "3e5e425.detector, 5a015764fb55c08b"
+    "2aa342c.detector, b402bdd3759a98dd",
+    "064b7a6.detector, fed9f81bc9593290",
+    "6fe9f85.detector, af56e1349ac86d69",
+    "3e5e425.detector, 394d58dc70c5828d"
   })
   void file_isConvertedOnce(String name, String digest) throws IOException {
     Path file = store(resource(name));
@@ -92,25 +96,44 @@ class StateFilesTest {
     Detector detector =
         Detector.decode(DetectorSettings.STANDARD, DetectorStates.converted(resource("v10.state")));
     Operation buy = new Operation("shop", "buy", "SPAN_KIND_SERVER");
-    List<io.heliograph.detection.Step.Counts> counts =
+    List<Counts> counts =
         List.of(
-            new io.heliograph.detection.Step.Counts(buy.in("prod"), 15, 0, 15 * Math.log(20)),
-            new io.heliograph.detection.Step.Counts(buy.in("staging"), 40, 0, 40 * Math.log(20)));
+            new Counts(buy.in("prod"), 15, 0, 15 * Math.log(20)),
+            new Counts(buy.in("staging"), 40, 0, 40 * Math.log(20)));
     assertThat(detector.servicesToSeparate()).isEmpty();
 
     for (int i = 0; i < 180; i++) {
-      assertThat(
-              detector.step(
-                  new io.heliograph.detection.Step(
-                      detector.unixSeconds() + io.heliograph.detection.Step.SECONDS,
-                      counts,
-                      List.of(),
-                      List.of())))
-          .isEmpty();
+      assertThat(step(detector, counts)).isEmpty();
     }
 
     assertThat(detector.health()).map(ServiceHealth::trainingEndUnixSeconds).containsExactly(0L);
     assertThat(detector.servicesToSeparate()).containsExactly("shop");
+  }
+
+  /** The spans are like those of that day, but each now has the weight of its root. */
+  @ParameterizedTest
+  @ValueSource(doubles = {3.3, 10, 1000})
+  void baselineOfTheLastRelease_opensNoIncidentForInheritedWeights(double weight)
+      throws IOException {
+    Detector detector =
+        Detector.decode(DetectorSettings.STANDARD, DetectorStates.converted(resource("v10.state")));
+    Operation buy = new Operation("shop", "buy", "SPAN_KIND_SERVER");
+    SplittableRandom random = new SplittableRandom(1);
+
+    for (int i = 0; i < 720; i++) {
+      long spans = Math.round(55 + 7 * random.nextGaussian());
+      long errors = random.doubles(spans).filter(chance -> chance < 0.005).count();
+      double mean = Math.log(20) + 0.5 * random.nextGaussian() / Math.sqrt((double) spans);
+      long calls = Math.round(weight * (double) spans);
+      Counts counts =
+          new Counts(buy, calls, Math.round(weight * (double) errors), (double) calls * mean);
+      assertThat(step(detector, List.of(counts.withWeight(weight)))).as("step %d", i).isEmpty();
+    }
+  }
+
+  private static List<Incident> step(Detector detector, List<Counts> counts) {
+    long next = detector.unixSeconds() + io.heliograph.detection.Step.SECONDS;
+    return detector.step(new io.heliograph.detection.Step(next, counts, List.of(), List.of()));
   }
 
   @Test

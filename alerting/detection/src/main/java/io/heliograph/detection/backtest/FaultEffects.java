@@ -60,7 +60,7 @@ final class FaultEffects {
       }
       case SURGE, CLIMB -> {}
     }
-    return new Step.Counts(counts.operation(), spans, errors, logs, durations);
+    return new Step.Counts(counts.operation(), spans, errors, logs, durations, counts.weight());
   }
 
   /** Moves a fraction of each bucket into the tail. */

@@ -121,25 +121,35 @@ public final class Detector {
     environments.place(step);
     StepParts parts = new StepParts(step, environments);
     BusinessCalendar calendar = calendars.at(step.unixSeconds());
-    Map<EnvironmentDetector, List<Incident>> found = new LinkedHashMap<>();
-    long others = environments.separate().stream().mapToLong(EnvironmentDetector::sizeBytes).sum();
     EnvironmentDetector main = environments.main();
     if (main.isRetired()
         && environments.separate().stream().anyMatch(one -> one.pauseSeconds() == 0)) {
       main.endMissingSpans();
     }
-    found.put(main, main.score(parts.of(main), calendar, maxBytes - others, false));
-    if (!environments.separate().isEmpty()) {
-      boolean isCovered = naming.areAllMissing();
-      others += main.sizeBytes();
-      for (EnvironmentDetector one : environments.separate()) {
-        others -= one.sizeBytes();
-        found.put(one, one.score(parts.of(one), calendar, allowance(one) - others, isCovered));
-        others += one.sizeBytes();
-      }
+    Map<EnvironmentDetector, Step> counted = count(parts, calendar);
+    if (counted.size() > 1 && !step.isIncomplete()) {
+      TrafficMoves.accept(environments.all());
     }
+    Map<EnvironmentDetector, List<Incident>> found = new LinkedHashMap<>();
+    counted.forEach((one, part) ->
+        found.put(one, one.score(part, calendar, !one.equals(main) && naming.areAllMissing())));
     found.forEach((detector, all) -> all.forEach(one -> changed.add(naming.update(detector, one))));
     environments.prune();
+  }
+
+  /** Has each detector count its part, and returns the parts. The main detector is first. */
+  private Map<EnvironmentDetector, Step> count(StepParts parts, BusinessCalendar calendar) {
+    Map<EnvironmentDetector, Step> counted = new LinkedHashMap<>();
+    long others = environments.separate().stream().mapToLong(EnvironmentDetector::sizeBytes).sum();
+    for (EnvironmentDetector one : environments.all()) {
+      boolean isMain = one.equals(environments.main());
+      Step part = parts.of(one);
+      others -= isMain ? 0 : one.sizeBytes();
+      one.count(part, calendar, (isMain ? maxBytes : allowance(one)) - others);
+      others += environments.separate().isEmpty() ? 0 : one.sizeBytes();
+      counted.put(one, part);
+    }
+    return counted;
   }
 
   /** Staging must not take the memory that production needs, so it leaves a quarter free. */

@@ -73,6 +73,9 @@ final class EnvironmentDetector {
   /** How long the environment has had no spans, up to the end of the last step. */
   private long pauseSeconds;
 
+  /** The spans of the step that was counted. Not serialized: it is read only during that step. */
+  private long spans;
+
   EnvironmentDetector(String environment, Supplier<ServiceSettings> settings) {
     this.environment = environment;
     this.settings = settings;
@@ -93,6 +96,11 @@ final class EnvironmentDetector {
 
   boolean has(String service) {
     return services.find(service) != null;
+  }
+
+  boolean isTraining(String service) {
+    ServiceDetector found = services.find(service);
+    return found != null && found.isTraining(unixSeconds, settings(service));
   }
 
   long pauseSeconds() {
@@ -118,13 +126,11 @@ final class EnvironmentDetector {
   }
 
   /**
-   * Scores a step, trains on it, and returns the incidents that have changed.
+   * Passes the counts of a step to the models. {@link #score} must follow.
    *
    * @param maxBytes the {@link #sizeBytes} beyond which no baseline is added
-   * @param isCovered whether another detector reports that the spans of all environments are
-   *     missing
    */
-  List<Incident> score(Step step, BusinessCalendar calendar, long maxBytes, boolean isCovered) {
+  void count(Step step, BusinessCalendar calendar, long maxBytes) {
     long now = step.unixSeconds();
     boolean isNewDay = now / DAY_SECONDS != unixSeconds / DAY_SECONDS;
     unixSeconds = now;
@@ -134,14 +140,27 @@ final class EnvironmentDetector {
     }
     services.makeRoom(now).forEach(service -> close(service, now));
     attribution.connect(step);
-    long spans = services.count(step, settings.get().active().maxOperations(), maxBytes);
+    spans = services.count(step, settings.get().active().maxOperations(), maxBytes);
     pauseSeconds = spans > 0 ? 0 : pauseSeconds + Step.SECONDS;
 
     LocalStep time = calendar.step(now);
     services.all().forEach(service -> service.models().begin(time, calendar));
     applyDecisions();
     if (!step.isIncomplete()) {
-      watchIngest(time, spans, isCovered);
+      services.all().forEach(service -> service.models().measureRates());
+    }
+  }
+
+  /**
+   * Scores the step that was counted, trains on it, and returns the incidents that have changed.
+   *
+   * @param isCovered whether another detector reports that the spans of all environments are
+   *     missing
+   */
+  List<Incident> score(Step step, BusinessCalendar calendar, boolean isCovered) {
+    LocalStep time = calendar.step(unixSeconds);
+    if (!step.isIncomplete()) {
+      watchIngest(time, isCovered);
     }
     if (!ingest.isUnusable()) {
       TenantStep tenant = new TenantStep(time, pauseSeconds, services.medianLevel(), producers);
@@ -160,8 +179,8 @@ final class EnvironmentDetector {
    * Reports missing spans as an incident without a service. Training pauses meanwhile. A separate
    * detector waits while that of the main one covers it.
    */
-  private void watchIngest(LocalStep time, long spans, boolean isCovered) {
-    List<MissingSpansDetector.Load> loads = loads(time, spans);
+  private void watchIngest(LocalStep time, boolean isCovered) {
+    List<MissingSpansDetector.Load> loads = loads(time);
     AlertState.Change change = ingest.step(unixSeconds, spans, loads);
     boolean isSeparate = !environment.isEmpty();
     if (change == AlertState.Change.CLOSED || (isSeparate && isRetired())) {
@@ -192,7 +211,7 @@ final class EnvironmentDetector {
    * Without a seasonal baseline, a silence looks like a market's close, unless it interrupts a
    * fault. The traffic before it is then its baseline.
    */
-  private List<MissingSpansDetector.Load> loads(LocalStep time, long spans) {
+  private List<MissingSpansDetector.Load> loads(LocalStep time) {
     boolean usesRecentTraffic =
         spans == 0
             && !time.isClosed()

@@ -34,6 +34,8 @@ final class ServiceModels {
   private final Monitors monitors = new Monitors();
   private final SamplingHistory sampling = new SamplingHistory();
 
+  private Rates rates = Rates.NONE;
+
   /** The zone of the seasonal baselines. */
   private ZoneId zone = BusinessCalendar.UTC.zone();
 
@@ -89,6 +91,31 @@ final class ServiceModels {
       zone = calendar.zone();
     }
     operations.forEach(operation -> operation.begin(time));
+  }
+
+  /** Adds the counts of a complete step to the {@link #rates}. */
+  void measureRates() {
+    double calls = 0;
+    double callsPerSpan = 1;
+    for (OperationModel operation : operations) {
+      calls += (double) operation.countedCalls();
+      callsPerSpan = Math.max(callsPerSpan, operation.spanWeight());
+    }
+    rates = rates.next(calls, callsPerSpan);
+  }
+
+  Rates rates() {
+    return rates;
+  }
+
+  /** Takes the counts of the current step as the new level of traffic. */
+  void acceptTraffic() {
+    operations.forEach(OperationModel::acceptTraffic);
+  }
+
+  /** See {@link OperationModel#normalCalls}. */
+  double normalCalls() {
+    return operations.stream().mapToDouble(OperationModel::normalCalls).sum();
   }
 
   /** Scores the current step. */
@@ -248,5 +275,6 @@ final class ServiceModels {
     firstUnixSeconds = state.of(firstUnixSeconds);
     patternsUnixSeconds = state.of(patternsUnixSeconds);
     sampling.transfer(state);
+    rates = rates.transfer(state);
   }
 }

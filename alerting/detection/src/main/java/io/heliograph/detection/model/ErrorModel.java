@@ -59,6 +59,12 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   private double baselineCalls;
 
+  /** The part of the baseline's calls that only sampling weights stand for. */
+  private double unobservedCalls;
+
+  /** The calls that {@link #limitCertainty} has taken from the baseline. */
+  private double discountedCalls;
+
   /** By time scale, in order: errors capped per step; all errors; calls; expected errors. */
   private final double[] sum = new double[Decay.SCALES];
 
@@ -87,7 +93,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   /** The number of calls that the baseline was trained on, with a half-life of a day. */
   final double baselineCalls() {
-    return baselineCalls;
+    return baselineCalls + discountedCalls;
   }
 
   /** The standard deviation of the errors beyond sampling noise, relative to the baseline. */
@@ -140,7 +146,33 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   /** Gives the next {@link #restart} the weight of at least this many calls. */
   final void assumeHistory(double historyCalls) {
-    baselineCalls = Math.max(baselineCalls, historyCalls);
+    addCalls(Math.max(0, historyCalls - baselineCalls));
+  }
+
+  private void addCalls(double added) {
+    baselineCalls += added;
+    unobservedCalls += added * (1 - 1 / weight.weight());
+  }
+
+  /**
+   * A baseline is only as certain as the spans that were observed. With 1-in-256 sampling, 5,120
+   * calls without a failure are 20 spans, and do not show that 2.5% of failures are abnormal. When
+   * the sampling ends, the baseline therefore keeps its ratio, but counts as 20 calls.
+   */
+  private void limitCertainty() {
+    double supported = weight.weight() * (baselineCalls - unobservedCalls);
+    if (baselineCalls > 2 * supported) {
+      discountedCalls += baselineCalls - supported;
+      discount(supported / baselineCalls);
+      unobservedCalls = supported * (1 - 1 / weight.weight());
+    }
+  }
+
+  /** Multiplies the counts of the history. */
+  void discount(double factor) {
+    baselineErrors *= factor;
+    baselineCalls *= factor;
+    run.discount(factor);
   }
 
   final SparseRun run() {
@@ -197,6 +229,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
    * @param minShare replaces the baseline ratio in this step if it is higher
    */
   final void step(double stepCalls, double errors, double minShare, double stepDeviations) {
+    limitCertainty();
     double callsPerSpan = weight.weight();
     double expectedNow = stepCalls * Math.max(minShare, baselineShare());
     double stepVariance = callsPerSpan * expectedNow;
@@ -228,8 +261,9 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       return;
     }
     double maxLearnedErrors = expectedNow + 3 * Math.sqrt(stepVariance) + callsPerSpan;
-    baselineErrors = Decay.DAY * baselineErrors + Math.min(errors, maxLearnedErrors);
-    baselineCalls = Decay.DAY * baselineCalls + stepCalls;
+    decayBaseline();
+    baselineErrors += Math.min(errors, maxLearnedErrors);
+    addCalls(stepCalls);
   }
 
   /** Adds a step without calls, and does not score it. */
@@ -248,8 +282,14 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
         learnDrift(i);
       }
     }
+    decayBaseline();
+  }
+
+  private void decayBaseline() {
     baselineErrors *= Decay.DAY;
     baselineCalls *= Decay.DAY;
+    unobservedCalls *= Decay.DAY;
+    discountedCalls *= Decay.DAY;
   }
 
   /** The errors in a step that raise the shortest sum's score by {@code stepDeviations}. */
@@ -373,5 +413,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     run.transfer(state);
     reportsRun = state.of(reportsRun);
     hasShortHistory = state.of(hasShortHistory);
+    unobservedCalls = state.of(unobservedCalls);
+    discountedCalls = state.of(discountedCalls);
   }
 }

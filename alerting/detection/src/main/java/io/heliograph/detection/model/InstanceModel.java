@@ -47,7 +47,7 @@ final class InstanceModel extends Monitor {
     comparedSteps += calls > 0 ? 1 : 0;
 
     double othersShare = (double) (peers.failed() - failed) / Math.max(1, peers.calls() - calls);
-    weight.step(calls);
+    weight.step(calls, statedWeight);
     errors.step((double) calls, (double) failed, 2 * othersShare, step.stepDeviations());
     DurationModel.Forecast forecast =
         new DurationModel.Forecast(

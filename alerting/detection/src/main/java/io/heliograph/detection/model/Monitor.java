@@ -37,6 +37,7 @@ public abstract sealed class Monitor
   long failed;
   double sumLogMillis;
   DurationCounts durations = DurationCounts.NONE;
+  double statedWeight = 1;
 
   Monitor(Operation operation, long firstUnixSeconds) {
     this.operation = operation;
@@ -121,6 +122,7 @@ public abstract sealed class Monitor
     failed += counts.errors();
     sumLogMillis += counts.sumLogMillis();
     durations = durations.plus(counts.durations());
+    statedWeight = Math.max(statedWeight, counts.weight());
   }
 
   /** The calls counted for the current step. */
@@ -196,6 +198,7 @@ public abstract sealed class Monitor
     calls = 0;
     failed = 0;
     sumLogMillis = 0;
+    statedWeight = 1;
     durations = DurationCounts.NONE;
   }
 

@@ -103,7 +103,7 @@ public final class OperationModel extends Monitor {
 
     moveSeason(step.time());
     double maxStepDeviations = step.stepDeviations();
-    weight.step(calls);
+    weight.step(calls, statedWeight);
     if (role == Operation.Role.SPANS) {
       traffic.step(step, season, (double) calls);
       tail.step(durations, season.highestSlowShare(), maxStepDeviations);
@@ -156,6 +156,12 @@ public final class OperationModel extends Monitor {
     if (signal instanceof ErrorModel counted) {
       counted.run().discard();
     }
+  }
+
+  /** Takes the counts of the current step as the new level of traffic. */
+  public void acceptTraffic() {
+    traffic.restart(season, (double) calls);
+    clearEvidence(traffic);
   }
 
   /** Passes over a step without calls, which is neither scored nor learned. */
@@ -300,7 +306,7 @@ public final class OperationModel extends Monitor {
   }
 
   /** The estimated number of calls that each span represents. */
-  double spanWeight() {
+  public double spanWeight() {
     return weight.weight();
   }
 

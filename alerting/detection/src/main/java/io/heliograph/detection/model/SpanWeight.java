@@ -3,9 +3,12 @@ package io.heliograph.detection.model;
 import com.google.common.math.LongMath;
 
 /**
- * Estimates how many calls each span represents. With 1-in-20 sampling, every count is a multiple
- * of 20 and has 20 times the variance. Mistaking that for the variance of the calls would hide
- * faults during sampling and raise false alerts after it ends.
+ * The number of calls that each span represents. With 1-in-20 sampling, a count has 20 times the
+ * variance. Mistaking that for the variance of the calls would hide faults during sampling, and
+ * raise false alerts when it begins or ends.
+ *
+ * <p>Span metrics state the weight. Backtests and the history of earlier releases lack it, so it is
+ * also inferred from the counts, which are then all multiples of 20.
  */
 final class SpanWeight {
 
@@ -31,11 +34,15 @@ final class SpanWeight {
     return (double) weight;
   }
 
-  /** A count that is not a multiple lowers the weight immediately; raising it takes a block. */
-  void step(long calls) {
-    if (calls == 0) {
-      return;
+  void step(long calls, double stated) {
+    if (calls > 0) {
+      infer(calls);
+      weight = Math.max(weight, Math.round(stated));
     }
+  }
+
+  /** A count that is not a multiple lowers the weight immediately; raising it takes a block. */
+  private void infer(long calls) {
     weight = LongMath.gcd(weight, calls);
     divisor = LongMath.gcd(divisor, calls);
     steps++;

@@ -172,6 +172,11 @@ public final class SparseRun {
     end();
   }
 
+  /** Multiplies the counts of the history. */
+  void discount(double factor) {
+    history = new Observation(0, factor * history.calls(), factor * history.seen(), 0);
+  }
+
   /** Ends the run, and replaces the history. */
   void restart(double calls, double share) {
     end();

@@ -99,6 +99,12 @@ final class TailModel extends ErrorModel {
     }
   }
 
+  @Override
+  void discount(double factor) {
+    super.discount(factor);
+    Arrays.setAll(buckets, i -> factor * buckets[i]);
+  }
+
   private void review() {
     double calls = callsFrom(FIRST);
     if (calls >= CALLS_MIN && deviations < OperationModel.FAULTY && !run().isSuspect()) {

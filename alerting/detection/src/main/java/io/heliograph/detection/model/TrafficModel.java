@@ -142,6 +142,16 @@ final class TrafficModel extends WindowedModel {
     }
   }
 
+  /** Restarts the levels from one step. They adapt fast at first, like those of a new operation. */
+  void restart(Season season, double calls) {
+    recentCalls = calls;
+    baselineNow = calls;
+    fastBaseline = seasonCalls(season, calls);
+    slowBaseline = fastBaseline;
+    fastCalls = season.isKnown() ? calls : fastBaseline;
+    slowCalls = fastCalls;
+  }
+
   @Override
   public void resetScore() {
     for (int i = 0; i < Decay.SCALES; i++) {

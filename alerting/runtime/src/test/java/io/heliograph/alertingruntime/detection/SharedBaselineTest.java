@@ -96,6 +96,24 @@ class SharedBaselineTest {
     }
   }
 
+  /** Few spans remain, and a fractional weight does not show in their counts. */
+  @Test
+  void samplingWeights_thatBeginAtTheUpgrade_openNoIncident() throws Exception {
+    try (DetectionFixture server = new DetectionFixture(directory)) {
+      SplittableRandom random = new SplittableRandom(1);
+      SpanSeries series = new SpanSeries();
+      for (long at = UPGRADE; at < UPGRADE + 1_800; at += Step.SECONDS) {
+        long errors = random.doubles(3).filter(chance -> chance < 0.08).count();
+        series.sampled(at, POST, 3 - errors, errors, 11.5, 166.7);
+      }
+      server.receive(series, UPGRADE + 1_800);
+      server.score();
+
+      assertThat(health(server)).containsExactly(" trained 1.0");
+      assertThat(server.notified).isEmpty();
+    }
+  }
+
   @Test
   void withoutStoredHistory_theSharedBaselineStays() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {

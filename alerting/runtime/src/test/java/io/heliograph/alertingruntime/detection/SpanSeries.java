@@ -35,6 +35,17 @@ final class SpanSeries {
         point(unixSeconds, of(operation)).setAsDouble((good + errors) * Math.log(millis)));
   }
 
+  /** The same for observed spans that each have a sampling weight. */
+  SpanSeries sampled(
+      long unixSeconds, Operation operation, long good, long errors, double millis, double weight) {
+    double variance = (good + errors) * weight * (weight - 1);
+    return spans(
+            unixSeconds, operation, Math.round(good * weight), Math.round(errors * weight), millis)
+        .add(
+            "traces_spanmetrics_sampling_variance",
+            point(unixSeconds, of(operation)).setAsDouble(variance));
+  }
+
   /** The same for batches of equal size, of which each takes {@code millis}. */
   SpanSeries batches(
       long unixSeconds, Operation operation, long good, long errors, int size, double millis) {

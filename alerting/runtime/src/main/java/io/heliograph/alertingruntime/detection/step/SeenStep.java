@@ -43,6 +43,7 @@ public final class SeenStep {
   private final SortedSet<Step.Deploy> versions = new TreeSet<>(VERSIONS);
   private final Map<Operation, Step.Placement> placements = new HashMap<>();
   private final Map<Operation, Step.Counts> batched = new HashMap<>();
+  private final Map<Operation, Double> variances = new HashMap<>();
   private final Set<Operation> entries = new HashSet<>();
   private boolean isIncomplete;
 
@@ -77,6 +78,12 @@ public final class SeenStep {
       }
       case SeriesMeaning.LogDurations(Operation operation) ->
           add(new Step.Counts(operation, 0, 0, points.value(point)));
+      case SeriesMeaning.SamplingVariance(Operation operation) -> {
+        double variance = points.value(point);
+        variances.merge(
+            operation, Double.isFinite(variance) ? Math.rint(variance) : 0, Double::sum);
+        sorted = null;
+      }
       case SeriesMeaning.Histogram(Operation operation) -> {
         if (points.scale(point) == 0) {
           DurationCounts durations =
@@ -134,13 +141,47 @@ public final class SeenStep {
   /** The counts of all roles, in the order of their operations. */
   public Collection<Step.Counts> counts() {
     if (sorted == null) {
-      sorted =
+      List<Step.Counts> all =
           counts.values().stream()
               .map(this::perBatch)
               .sorted(Comparator.comparing(Step.Counts::operation))
               .toList();
+      sorted = variances.isEmpty() ? all : withWeights(all);
     }
     return sorted;
+  }
+
+  /**
+   * Calls and instances have no variance of their own. They get the weight for the mean sampling
+   * probability of their service's spans.
+   */
+  private List<Step.Counts> withWeights(List<Step.Counts> all) {
+    Map<Operation, Double> spans = new HashMap<>();
+    Map<Operation, Double> probabilities = new HashMap<>();
+    for (Step.Counts one : all) {
+      if (one.operation().role() == Operation.Role.SPANS) {
+        double weight = weight(one);
+        spans.merge(service(one), one.spans() / weight, Double::sum);
+        probabilities.merge(service(one), one.spans() / weight / weight, Double::sum);
+      }
+    }
+    return all.stream()
+        .map(one -> {
+          double probability = probabilities.getOrDefault(service(one), 0.0);
+          return one.withWeight(
+              one.operation().role() == Operation.Role.SPANS || probability == 0
+                  ? weight(one)
+                  : spans.getOrDefault(service(one), 0.0) / probability);
+        })
+        .toList();
+  }
+
+  private double weight(Step.Counts one) {
+    return 1 + Math.max(0, variances.getOrDefault(one.operation(), 0.0)) / Math.max(1, one.spans());
+  }
+
+  private static Operation service(Step.Counts one) {
+    return new Operation(one.operation().service(), "", "", one.operation().environment());
   }
 
   private Step.Counts perBatch(Step.Counts all) {

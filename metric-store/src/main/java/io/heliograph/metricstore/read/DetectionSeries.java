@@ -6,10 +6,10 @@ import io.heliograph.metricstore.span.SpanShares;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the series that repeat late spans for anomaly detection. Every read asks about each of
- * its series, so this looks at a series only if its index has their scope. Confined to one thread.
+ * Recognizes the series that only anomaly detection may read. Every read asks about each of its
+ * series, so this looks at a series only if its index has their scope. Confined to one thread.
  */
-final class DelayedSeries {
+final class DetectionSeries {
 
   private static final int NONE = -1;
 
@@ -28,7 +28,7 @@ final class DelayedSeries {
     }
     for (; scope == NONE && searched < index.partCount(PartKind.SCOPE); searched++) {
       if (index.hasPart(PartKind.SCOPE, searched)
-          && SpanShares.isDelayedScope(index.part(PartKind.SCOPE, searched))) {
+          && SpanShares.isDetectionScope(index.part(PartKind.SCOPE, searched))) {
         scope = searched;
       }
     }
