@@ -17,6 +17,9 @@ public final class AnyValueView {
   private @Nullable ArrayView array;
   private @Nullable AttributesView kvlist;
 
+  /** Shared by both. With one each, values that mix arrays and maps would need 2^depth views. */
+  private @Nullable AnyValueView inner;
+
   /** Points this view at the AnyValue in {@code array[offset, offset + length)}. */
   public AnyValueView wrap(byte[] array, int offset, int length) {
     message.wrap(array, offset, length);
@@ -122,7 +125,7 @@ public final class AnyValueView {
     assert type == AnyValueType.ARRAY;
     ArrayView view = array;
     if (view == null) {
-      view = new ArrayView();
+      view = new ArrayView(inner());
       array = view;
     }
     return view.wrap(content);
@@ -133,9 +136,16 @@ public final class AnyValueView {
     assert type == AnyValueType.KVLIST;
     AttributesView view = kvlist;
     if (view == null) {
-      view = new AttributesView();
+      view = new AttributesView(inner());
       kvlist = view;
     }
     return view.wrapValues(content);
+  }
+
+  private AnyValueView inner() {
+    if (inner == null) {
+      inner = new AnyValueView();
+    }
+    return inner;
   }
 }

@@ -8,7 +8,15 @@ package io.heliograph.wire;
 public final class ArrayView {
   private final WireCursor cursor = new WireCursor();
   private final SliceList values = new SliceList();
-  private final AnyValueView element = new AnyValueView();
+  private final AnyValueView element;
+
+  public ArrayView() {
+    this(new AnyValueView());
+  }
+
+  ArrayView(AnyValueView element) {
+    this.element = element;
+  }
 
   /** Points this view at the ArrayValue {@code message}. */
   public ArrayView wrap(Slice message) {

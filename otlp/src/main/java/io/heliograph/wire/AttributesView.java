@@ -11,7 +11,15 @@ import java.util.Arrays;
 public final class AttributesView {
   private final WireCursor cursor = new WireCursor();
   private final SliceList messages = new SliceList();
-  private final KeyValueView keyValue = new KeyValueView();
+  private final KeyValueView keyValue;
+
+  public AttributesView() {
+    this(new AnyValueView());
+  }
+
+  AttributesView(AnyValueView value) {
+    keyValue = new KeyValueView(value);
+  }
 
   /** Resets this view to an empty list whose KeyValues will be in {@code array}. */
   public void clear(byte[] array) {

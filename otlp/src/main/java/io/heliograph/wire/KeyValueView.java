@@ -10,9 +10,17 @@ public final class KeyValueView {
   private final Slice message = new Slice();
   private final Slice key = new Slice();
   private final Slice valueMessage = new Slice();
-  private final AnyValueView value = new AnyValueView();
+  private final AnyValueView value;
   private boolean valueDecoded;
   private int keyStringIndex;
+
+  public KeyValueView() {
+    this(new AnyValueView());
+  }
+
+  KeyValueView(AnyValueView value) {
+    this.value = value;
+  }
 
   /** Points this view at the KeyValue in {@code array[offset, offset + length)}. */
   public KeyValueView wrap(byte[] array, int offset, int length) {

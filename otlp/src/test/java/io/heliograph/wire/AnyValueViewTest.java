@@ -32,6 +32,18 @@ final class AnyValueViewTest {
   }
 
   @Test
+  void arraysAndMaps_needOneViewPerDepth() {
+    wrap(array(1));
+    AnyValueView element = view.array().at(0);
+    AnyValue.Builder map = AnyValue.newBuilder();
+    map.getKvlistValueBuilder().addValuesBuilder().setKey("a").getValueBuilder().setIntValue(2);
+    wrap(map.build());
+
+    assertThat(view.kvlist().at(0).value()).isSameAs(element);
+    assertThat(element.intValue()).isEqualTo(2);
+  }
+
+  @Test
   void attributes_indexOf_findsFirstOfKey() {
     WireWriter writer = new WireWriter();
     for (String key : List.of("a", "bb", "", "bb")) {
