@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import io.heliograph.cli.option.GateOptions;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.cli.option.DurationConverter;
 import io.heliograph.cli.option.Environment;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Parameters;
 final class AnalyzeCommand extends ServerCommand {
 
   @Mixin private final RangeOptions range;
+  @Mixin private final GateOptions gate = new GateOptions();
 
   @Parameters(
       paramLabel = "QUERY",
@@ -58,14 +60,16 @@ final class AnalyzeCommand extends ServerCommand {
 
   @Override
   public Integer call() {
+    if (gate.isGiven() && (allowsEstimate || refines)) {
+      throw rejection("--fail-above and --fail-below need exact values; omit --estimate");
+    }
     try (HeliographClient client = server.connect()) {
       Aggregation result =
           Aggregation.run(
               client,
               query,
               range.boundedRange(Aggregation.DEFAULT_RANGE),
-              step,
-              isExact,
+              step, isExact || gate.isGiven(),
               refines
                   ? Accuracy.ACCURACY_REFINE
                   : allowsEstimate ? Accuracy.ACCURACY_ESTIMATE : Accuracy.ACCURACY_UNSPECIFIED);
@@ -75,6 +79,9 @@ final class AnalyzeCommand extends ServerCommand {
           result.groups().isEmpty() && !isTruncated ? List.of() : List.of(result.response()),
           page -> page.table(AggregationTable.of(result, !step.isZero())));
       result.warnings().forEach(output.notices()::print);
+      if (gate.isGiven()) {
+        return gate.judge(result.groups().stream().flatMapToDouble(Aggregation.Group::knownValues), output.notices());
+      }
       return output.found(result.groups().size(), "nothing matches in the time range");
     }
   }

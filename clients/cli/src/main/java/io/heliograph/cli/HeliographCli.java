@@ -175,7 +175,7 @@ public final class HeliographCli {
     Completeness completeness = new Completeness();
     try {
       int status = completeness.during(() -> new RunLast().execute(parsed));
-      boolean hasResult = status == ExitStatus.FOUND || status == ExitStatus.NOT_FOUND;
+      boolean hasResult = status == ExitStatus.FOUND || status == ExitStatus.NOT_FOUND || status == ExitStatus.REGRESSION;
       return hasResult && completeness.isMissingData() ? ExitStatus.PARTIAL : status;
     } finally {
       command.getOut().flush();

@@ -1,5 +1,8 @@
 package io.heliograph.cli;
 
+import java.util.stream.DoubleStream;
+import io.heliograph.api.v1.QueriedSeries;
+import io.heliograph.cli.option.GateOptions;
 import io.heliograph.api.v1.GetSeriesRequest;
 import io.heliograph.api.v1.GetSeriesResponse;
 import io.heliograph.api.v1.ListMetricsRequest;
@@ -47,6 +50,7 @@ final class MetricsCommand extends ServerCommand {
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   @Mixin private final RangeOptions range;
+  @Mixin private final GateOptions gate = new GateOptions();
 
   @Parameters(
       arity = "0..1",
@@ -87,11 +91,14 @@ final class MetricsCommand extends ServerCommand {
 
   @Override
   public Integer call() {
+    if (gate.isGiven() && query == null) {
+      throw rejection("--fail-above and --fail-below need a PromQL query");
+    }
     try (HeliographClient client = server.connect()) {
       if (query == null) {
         return list(client);
       }
-      boolean isName = !isPromql && NAME.matcher(query).matches();
+      boolean isName = !isPromql && !gate.isGiven() && NAME.matcher(query).matches();
       if (isName && printSeries(client, query)) {
         return ExitStatus.FOUND;
       }
@@ -171,7 +178,16 @@ final class MetricsCommand extends ServerCommand {
     }
     response.getWarningsList().forEach(output.notices()::print);
     response.getInfosList().forEach(output.notices()::print);
-    return ExitStatus.found(response.getSeriesCount() > 0);
+    return gate.isGiven()
+        ? gate.judge(response.getSeriesList().stream().flatMapToDouble(MetricsCommand::values), output.notices())
+        : ExitStatus.found(response.getSeriesCount() > 0);
+  }
+
+  /** A histogram cannot be compared with a threshold, so it counts as unknown. */
+  private static DoubleStream values(QueriedSeries series) {
+    return DoubleStream.concat(
+        series.getValuesList().stream().mapToDouble(Double::doubleValue),
+        series.getHistogramsList().stream().mapToDouble(_ -> Double.NaN));
   }
 
   /** Builds a range query if a time range or step is given, and an instant query otherwise. */

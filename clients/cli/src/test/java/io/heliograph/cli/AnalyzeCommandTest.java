@@ -2,6 +2,9 @@ package io.heliograph.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.api.v1.Estimate;
@@ -155,6 +158,57 @@ class AnalyzeCommandTest {
     QueryLogsRequest request = (QueryLogsRequest) console.api.takeRequest();
     assertThat(request.getQuery()).isEqualTo(query);
     assertThat(request.getStepNanos()).isEqualTo(60_000_000_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // Each group is VALUE/SPANS. A p99 needs 100 spans.
+    "0.3/100 0.5/900, --fail-above=500ms, 0, pass: 2 values",
+    "0.3/100 0.501/900, --fail-above=0.5, 6, regression: 1 of 2 values",
+    "0.3/5 0.6/900, --fail-above=0.5, 6, regression: 1 of 2 values",
+    "0.3/100, --fail-below=1, 6, regression: 1 of 1 value",
+    "0.3/99 0.3/900, --fail-above=0.5, 3, too few values: 1 of 2 values",
+    "0.9/99, --fail-above=0.5, 3, too few values",
+    "'', --fail-above=0.5, 3, too few values: the result is empty"
+  })
+  void gate_distinguishesAPass_aRegression_andTooFewValues(
+      String groups, String threshold, int status, String outcome) throws InterruptedException {
+    QueryTraceMetricsResponse.Builder response = QueryTraceMetricsResponse.newBuilder();
+    for (String group : Splitter.on(' ').omitEmptyStrings().split(groups)) {
+      List<String> parts = Splitter.on('/').splitToList(group);
+      response.addSeries(
+          route(AnyValue.getDefaultInstance(), Double.parseDouble(parts.getFirst()))
+              .addValueCounts(Long.parseLong(parts.getLast()))
+              .setMinValueCount(100));
+    }
+    console.api.answer(TraceServiceGrpc.getQueryTraceMetricsMethod(), response.build());
+
+    assertThat(console.run("analyze", PERCENTILE, threshold)).isEqualTo(status);
+    assertThat(console.err()).contains(outcome);
+    assertThat(((QueryTraceMetricsRequest) console.api.takeRequest()).getExact()).isTrue();
+
+    response.setStatistics(truncated());
+    console.api.answer(TraceServiceGrpc.getQueryTraceMetricsMethod(), response.build());
+    assertThat(console.run("analyze", PERCENTILE, threshold)).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.01, 0", "0.02, 6", "NaN, 3"})
+  void gate_judgesPromqlToo(double value, int status) {
+    console.api.answer(
+        MetricServiceGrpc.getQueryMethod(),
+        QueryResponse.newBuilder()
+            .addSeries(QueriedSeries.newBuilder().addTimesUnixNano(1).addValues(value))
+            .build());
+
+    assertThat(console.run("metrics", "error_ratio", "--fail-above", "0.01")).isEqualTo(status);
+  }
+
+  @Test
+  void gate_rejectsEstimates_andThresholdsThatNothingExceeds() {
+    assertThat(console.run("analyze", PERCENTILE, "--fail-above=1", "--estimate")).isEqualTo(2);
+    assertThat(console.run("analyze", PERCENTILE, "--fail-above=NaN")).isEqualTo(2);
+    assertThat(console.run("metrics", "--fail-above=1")).isEqualTo(2);
   }
 
   private String callTool(Map<String, Object> arguments) {

@@ -13,6 +13,9 @@ public final class ExitStatus {
   /** The command succeeded, but the server's result lacks data. */
   public static final int PARTIAL = 5;
 
+  /** A value is beyond the threshold of a {@linkplain GateOptions gate}. */
+  public static final int REGRESSION = 6;
+
   /** Standard output was closed by its reader. Shells use this status for SIGPIPE. */
   public static final int OUTPUT_CLOSED = 141;
 

@@ -1,5 +1,7 @@
 package io.heliograph.cli.query;
 
+import java.util.stream.IntStream;
+import java.util.stream.DoubleStream;
 import com.google.protobuf.Message;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.Accuracy;
@@ -64,7 +66,18 @@ public record Aggregation(
       List<Double> values,
       List<Long> valueCounts,
       long minValueCount,
-      ConfidenceIntervals confidence) {}
+      ConfidenceIntervals confidence) {
+
+    /** The values, with NaN for a percentile of too few spans. */
+    public DoubleStream knownValues() {
+      return IntStream.range(0, values.size())
+          .mapToDouble(i -> hasTooFewSpans(i) ? Double.NaN : values.get(i));
+    }
+
+    public boolean hasTooFewSpans(int index) {
+      return !valueCounts.isEmpty() && valueCounts.get(index) < minValueCount;
+    }
+  }
 
   /**
    * Runs a query. A TraceQL query starts with a selector, and a LogQL query with a function.

@@ -79,7 +79,7 @@ public final class AggregationTable {
 
   private static String count(Group group, int index) {
     long count = group.valueCounts().get(index);
-    return count < group.minValueCount() ? count + " (too few)" : Long.toString(count);
+    return group.hasTooFewSpans(index) ? count + " (too few)" : Long.toString(count);
   }
 
   /** Keeps all digits of a count and of an exact percentile. */
