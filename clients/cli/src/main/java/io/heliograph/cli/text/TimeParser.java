@@ -1,5 +1,8 @@
 package io.heliograph.cli.text;
 
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.DateTimeException;
 import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,13 +18,14 @@ public final class TimeParser {
 
   private static final Pattern DATE_AND_TIME =
       Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)Z?)?");
+          "(?i)(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)"
+              + " ?(?:Z|UTC|([+-]\\d\\d(?::?\\d\\d)?))?)?");
 
   private TimeParser() {}
 
   /**
    * Parses a time into Unix nanoseconds. Accepts {@code now}, a duration before now such as {@code
-   * 15m}, or a UTC time such as {@code 2026-10-02 09:30:00.5}, whose trailing fields are optional.
+   * 15m}, or a time such as {@code 2026-10-02 09:30:00.5+01:00}, whose trailing fields are optional. Without an offset, it is in UTC.
    *
    * @throws IllegalArgumentException if {@code text} has none of these formats
    */
@@ -29,7 +33,7 @@ public final class TimeParser {
     String trimmed = text.strip();
     Matcher absolute = DATE_AND_TIME.matcher(trimmed);
     if (absolute.matches()) {
-      return unixNanos(absolute.group(1), absolute.group(2), text);
+      return unixNanos(absolute, text);
     }
     if (trimmed.equals("now")) {
       return unixNanos(now);
@@ -41,12 +45,12 @@ public final class TimeParser {
     }
   }
 
-  private static long unixNanos(String date, @Nullable String time, String text) {
+  private static long unixNanos(Matcher parts, String text) {
+    String time = requireNonNullElse(parts.group(2), "00:00").replace(',', '.');
     try {
       return unixNanos(
-          LocalDateTime.parse(date + "T" + (time == null ? "00:00" : time))
-              .toInstant(ZoneOffset.UTC));
-    } catch (DateTimeParseException e) {
+          LocalDateTime.parse(parts.group(1) + "T" + time).toInstant(ZoneOffset.of(requireNonNullElse(parts.group(3), "Z"))));
+    } catch (DateTimeException e) {
       throw invalidTime(text);
     }
   }
@@ -55,8 +59,7 @@ public final class TimeParser {
     return new IllegalArgumentException(
         "'"
             + text
-            + "' (expected: a duration before now such as 15m, or a time in UTC such as"
-            + " 2026-10-02T09:30:00)");
+            + "' (expected: a duration before now such as 15m, or a time such as" + " 2026-10-02T09:30:00, in UTC unless it ends with an offset such as +01:00)");
   }
 
   /** Converts to Unix nanoseconds, clamped to the range that the API can represent. */

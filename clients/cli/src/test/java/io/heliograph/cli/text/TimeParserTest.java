@@ -25,7 +25,12 @@ class TimeParserTest {
     "2026-10-01, 2026-10-01T00:00:00Z",
     "2026-10-01T23:59, 2026-10-01T23:59:00Z",
     "2026-10-01 23:59:59.000000001, 2026-10-01T23:59:59.000000001Z",
-    "2026-10-01T23:59:59Z, 2026-10-01T23:59:59Z"
+    "2026-10-01T23:59:59Z, 2026-10-01T23:59:59Z",
+    "2026-10-01T00:30:00+01:00, 2026-09-30T23:30:00Z",
+    "2026-10-01T00:30-05, 2026-10-01T05:30:00Z",
+    // As git log and date -Ins print it.
+    "2026-10-01 09:30:00 +0530, 2026-10-01T04:00:00Z",
+    "'2026-10-01T09:30:00,25+02:00', 2026-10-01T07:30:00.25Z"
   })
   void time_is_a_moment_or_a_duration_before_now(String text, Instant time) {
     assertThat(TimeParser.time(text, NOW)).isEqualTo(TimeParser.unixNanos(time));
@@ -40,7 +45,7 @@ class TimeParserTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "15", "m", "15 m", "-5m", "0s", "5m!", "2026-13-01", "2026-10-01T25:00"})
+      strings = {"", "15", "m", "15 m", "-5m", "0s", "5m!", "2026-13-01", "2026-10-01T25:00", "2026-10-01T10:00+25:00"})
   void invalid_time_is_rejected_with_the_expected_format(String text) {
     assertThatThrownBy(() -> TimeParser.time(text, NOW))
         .isInstanceOf(IllegalArgumentException.class)
