@@ -53,6 +53,16 @@ terminal_columns() {
   echo "${size#* }"
 }
 
+# The JVM decodes arguments and file names by the locale. Under cron there is none, and in a container the
+# named one is often not installed. Both mean ASCII, so "Zürich" would lose its "ü". Another charset is kept.
+use_utf8() {
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+    C | POSIX | UTF-8 | *.[Uu][Tt][Ff]*8)
+      if [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; then export LC_ALL=C.UTF-8; fi
+      ;;
+  esac
+}
+
 # Replaces the shell with the program (exec), so that signals reach the JVM.
 #
 # The server's heap may grow to half of the memory of the machine or its cgroup, which the JVM reads
@@ -67,6 +77,7 @@ exec_program() {
   main=${1#*:}
   shift
   [ -z "$subcommand" ] || set -- "$subcommand" "$@"
+  use_utf8
   class_path=$(class_path_of "$module")
   [ "$module" != server ] || add_extra_jars
   set -- -cp "$class_path" "$main" "$@"

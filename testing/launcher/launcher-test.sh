@@ -147,6 +147,23 @@ client_commands_keep_their_name() {
 }
 test_that "logs starts the client with its own name first" client_commands_keep_their_name
 
+# Prints the LC_ALL of a JVM that starts with this LANG.
+locale_of_java() (
+  unset LC_ALL LC_CTYPE
+  LANG=$1 HELIOGRAPH_JAVA_HOME="$work/jdk locale" heliograph logs
+)
+
+arguments_are_decoded_as_utf8() {
+  # Without this locale, the client rejects the arguments that it cannot decode.
+  [ -d /usr/lib/locale/C.utf8 ] || return 0
+  stub_java "$work/jdk locale" 25.0.1
+  # shellcheck disable=SC2016 # the stub expands it
+  printf '#!/bin/sh\necho "${LC_ALL:-none}"\n' >"$work/jdk locale/bin/java"
+  [ "$(locale_of_java '')" = C.UTF-8 ] && [ "$(locale_of_java xx_XX.UTF-8)" = C.UTF-8 ] &&
+    [ "$(locale_of_java de_DE.ISO-8859-1)" = none ]
+}
+test_that "arguments are decoded as UTF-8 without a locale" arguments_are_decoded_as_utf8
+
 every_command_of_the_client_is_known() {
   sed -n 's/^    name = "\([a-z-]*\)",$/\1/p; s/^@Command(name = "\([a-z-]*\)".*/\1/p' \
     "$repository"/clients/cli/src/main/java/io/heliograph/cli/*.java \

@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import java.util.List;
 import com.google.common.collect.ImmutableMap;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.cli.alert.AlertsCommand;
@@ -169,6 +170,7 @@ public final class HeliographCli {
   /** Runs the command, and then says which data its responses lacked. */
   private static int execute(ParseResult parsed) {
     CommandLine command = parsed.asCommandLineList().getLast();
+    requireDecoded(parsed.originalArgs(), System.getProperty("sun.jnu.encoding", "UTF-8"), command);
     if (command.getCommand() instanceof ReportsOwnGaps) {
       return new RunLast().execute(parsed);
     }
@@ -180,6 +182,20 @@ public final class HeliographCli {
     } finally {
       command.getOut().flush();
       completeness.notices().forEach(new Notices(command.getErr())::print);
+    }
+  }
+
+  /**
+   * Rejects an argument that the JVM could not decode, because a search for it would silently find
+   * nothing. The launcher selects a UTF-8 locale, unless the system has none.
+   *
+   * @param encoding the charset of the locale. In UTF-8, U+FFFD may be what the user searches for
+   */
+  static void requireDecoded(List<String> arguments, String encoding, CommandLine command) {
+    if (!encoding.equals("UTF-8") && arguments.stream().anyMatch(one -> one.contains("\uFFFD"))) {
+      throw new ParameterException(
+          command,
+          "an argument is not in the locale's charset, " + encoding + "; set LC_ALL to a UTF-8 locale from 'locale -a'");
     }
   }
 

@@ -1,7 +1,9 @@
 package io.heliograph.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import io.heliograph.cli.option.Environment;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,15 @@ class HelpTest {
             secrets ->
                 assertThat(secrets.getUsageMessage().replaceAll("\\s", ""))
                     .contains("${secret:NAME}"));
+  }
+
+  @Test
+  void argument_that_the_locale_has_garbled_is_rejected() {
+    List<String> garbled = List.of("logs", "Z\uFFFD\uFFFDrich");
+
+    assertThatThrownBy(() -> HeliographCli.requireDecoded(garbled, "ANSI_X3.4-1968", cli))
+        .hasMessageContaining("set LC_ALL");
+    HeliographCli.requireDecoded(garbled, "UTF-8", cli);
   }
 
   @Test
