@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import io.heliograph.cli.text.Table;
 import java.util.stream.DoubleStream;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.cli.option.GateOptions;
@@ -141,24 +142,29 @@ final class MetricsCommand extends ServerCommand {
             .setRange(range.range())
             .setLimit(limit)
             .build();
-    List<ResourceMetrics> series = new ArrayList<>();
+    Page page = output.page();
+Table table = SeriesTables.ofMetric(page.terminal());
+boolean isFound = false;
     try (Parts<GetSeriesResponse> parts = client.series(request)) {
       while (parts.hasNext()) {
         GetSeriesResponse part = parts.next();
-        series.addAll(part.getResourceMetricsList());
+        // The points of all series may not fit in the heap, so none is kept.
+        for (ResourceMetrics resource : part.getResourceMetricsList()) {
+          isFound = true;
+          if (output.format() == Format.TABLE) {
+            SeriesTables.add(resource, table, page.terminal());
+          } else {
+            output.line(OtlpJsonPrinter.metrics(List.of(resource)));
+          }
+        }
         if (part.getSeriesLeftOut() > 0) {
           output.notices().print(part.getSeriesLeftOut() + " more series (--limit)");
         }
       }
     }
-    if (output.format() != Format.TABLE) {
-      series.forEach(one -> output.line(OtlpJsonPrinter.metrics(List.of(one))));
-    } else if (!series.isEmpty()) {
-      Page page = output.page();
-      page.table(SeriesTables.ofMetric(series, page.terminal()));
-    }
+    if (!table.isEmpty()) { page.table(table); }
     output.flush();
-    return !series.isEmpty();
+    return isFound;
   }
 
   private int evaluate(HeliographClient client, String expression) {

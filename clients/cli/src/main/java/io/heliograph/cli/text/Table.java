@@ -1,5 +1,8 @@
 package io.heliograph.cli.text;
 
+import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +23,8 @@ public final class Table {
   private final List<Boolean> rightAligned;
   private final List<Boolean> cuttable;
   private final List<Boolean> totals;
-  private final List<List<String>> rows = new ArrayList<>();
+  private final List<Supplier<Stream<List<String>>>> parts = new ArrayList<>();
+  private boolean marksLowerBounds;
 
   /**
    * @param heads the column headers; the prefix {@code >} right-aligns a column, {@code +} also
@@ -41,59 +45,69 @@ public final class Table {
 
   /** Adds a row with a cell for each column. */
   public void row(String... cells) {
-    rows.add(List.of(cells));
+    List<String> row = List.of(cells);
+    rows(() -> Stream.of(row));
+  }
+
+  /**
+   * Adds rows that are formatted on demand: once to measure the columns, and once to print them.
+   * The text of a million points would not fit in the heap.
+   */
+  public void rows(Supplier<Stream<List<String>>> rows) {
+    parts.add(rows);
+  }
+
+  private Stream<List<String>> rows() {
+    return parts.stream()
+        .flatMap(Supplier::get)
+        .map(row -> marksLowerBounds ? withLowerBounds(row) : row.subList(0, heads.size()));
+  }
+
+  private List<String> withLowerBounds(List<String> row) {
+    return IntStream.range(0, heads.size())
+        .mapToObj(i -> totals.get(i) ? row.get(i).replaceFirst("^(?=-?\\d)", "≥") : row.get(i))
+        .toList();
   }
 
   /**
    * Marks the totals as lower bounds, if they are from a {@linkplain Completeness partial} result.
    */
   public void markLowerBounds() {
-    if (Completeness.isPartial()) {
-      rows.replaceAll(row ->
-          IntStream.range(0, row.size())
-              .mapToObj(
-                  i -> totals.get(i) ? row.get(i).replaceFirst("^(?=-?\\d)", "≥") : row.get(i))
-              .toList());
-    }
+    marksLowerBounds = Completeness.isPartial();
   }
 
   /** Removes the last column unless a row has a value in it. */
   public Table withoutEmptyLastColumn() {
-    if (rows.stream().allMatch(row -> row.getLast().isEmpty())) {
+    if (rows().allMatch(row -> row.getLast().isEmpty())) {
       heads.removeLast();
-      rows.replaceAll(row -> row.subList(0, heads.size()));
+      
     }
     return this;
   }
 
   public boolean isEmpty() {
-    return rows.isEmpty();
+    return rows().findAny().isEmpty();
   }
 
   /**
    * Renders the header and the rows.
    *
    * @param columns the maximum line width, or 0 if unlimited
+   * @param headerStyle decorates the first line
    */
-  public List<String> lines(int columns) {
+  public Stream<String> lines(int columns, UnaryOperator<String> headerStyle) {
     int[] widths = new int[heads.size()];
     measure(heads, widths);
-    rows.forEach(row -> measure(row, widths));
+    rows().forEach(row -> measure(row, widths));
     if (columns > 0) {
       fit(widths, columns);
     }
-    List<String> lines = new ArrayList<>();
-    lines.add(line(heads, widths));
-    rows.forEach(row -> lines.add(line(row, widths)));
-    return lines;
+    return Stream.concat(Stream.of(headerStyle.apply(line(heads, widths))), rows().map(row -> line(row, widths)));
   }
 
   /** Renders the table in as few bytes as possible: unpadded cells separated by vertical bars. */
-  public List<String> compactLines() {
-    List<String> lines = new ArrayList<>();
-    lines.add(String.join("|", heads));
-    rows.forEach(row -> lines.add(String.join("|", row)));
-    return lines;
+  public Stream<String> compactLines() {
+    return Stream.concat(Stream.of(heads), rows()).map(row -> String.join("|", row));
   }
 
   private static void measure(List<String> cells, int[] widths) {

@@ -1,5 +1,6 @@
 package io.heliograph.cli.text;
 
+import com.google.common.collect.Streams;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Consumer;
@@ -69,8 +70,6 @@ public final class TerminalPage implements Page {
     if (terminal.columns() > 0) {
       table.markLowerBounds();
     }
-    List<String> lines = table.lines(terminal.columns());
-    line(terminal.bold(lines.getFirst()));
-    lines.subList(1, lines.size()).forEach(this::line);
+    table.lines(terminal.columns(), terminal::bold).forEach(this::line);
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.cli.view;
 
+import java.util.stream.IntStream;
 import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.cli.query.Aggregation;
 import io.heliograph.cli.query.Aggregation.Group;
@@ -38,8 +39,7 @@ public final class AggregationTable {
     }
     Table table = new Table(heads.toArray(String[]::new));
     for (Group group : largestFirst(groups)) {
-      for (int i = 0; i < group.values().size(); i++) {
-        List<String> cells = new ArrayList<>();
+      table.rows(() -> IntStream.range(0, group.values().size()).mapToObj(i -> { List<String> cells = new ArrayList<>();
         fields.forEach(field -> cells.add(group.fields().getOrDefault(field, Aggregation.MISSING)));
         if (isOverTime) {
           cells.add(Formats.timeMillis(group.timesUnixNano().get(i)));
@@ -49,8 +49,7 @@ public final class AggregationTable {
         if (hasCounts) {
           cells.add(count(group, i));
         }
-        table.row(cells.toArray(String[]::new));
-      }
+        return cells; }));
     }
     return table;
   }

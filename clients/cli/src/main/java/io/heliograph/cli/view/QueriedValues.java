@@ -1,5 +1,8 @@
 package io.heliograph.cli.view;
 
+import java.util.stream.IntStream;
+import java.util.function.LongFunction;
+import java.util.HashMap;
 import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryLogsRequest;
@@ -70,8 +73,7 @@ public final class QueriedValues {
                 response.getSeriesList().stream()
                     .flatMapToLong(
                         one -> valuesByTime(one).keySet().stream().mapToLong(Long::longValue)))
-            .sorted()
-            .distinct()
+            .distinct().sorted()
             .toArray();
   }
 
@@ -117,16 +119,13 @@ public final class QueriedValues {
 
   private static Table all(List<QueriedSeries> series) {
     Table table = new Table("TIME, UTC", "SERIES", ">VALUE");
+    // All series have the same steps, so each time is formatted once.
+    Map<Long, String> texts = new HashMap<>();
+    LongFunction<String> time = nanos -> texts.computeIfAbsent(nanos, Formats::timeMillis);
     for (QueriedSeries one : series) {
-      for (int i = 0; i < one.getValuesCount(); i++) {
-        table.row(
-            Formats.timeMillis(one.getTimesUnixNano(i)),
-            name(one),
-            Formats.number(one.getValues(i)));
-      }
-      for (QueriedHistogram histogram : one.getHistogramsList()) {
-        table.row(Formats.timeMillis(histogram.getTimeUnixNano()), name(one), text(histogram));
-      }
+      String name = name(one);
+      table.rows(() -> IntStream.range(0, one.getValuesCount()).mapToObj(i -> List.of(time.apply(one.getTimesUnixNano(i)), name, Formats.number(one.getValues(i)))));
+      table.rows(() -> one.getHistogramsList().stream().map(histogram -> List.of(time.apply(histogram.getTimeUnixNano()), name, text(histogram))));
     }
     return table;
   }

@@ -14,14 +14,15 @@ public final class SeriesTables {
 
   private SeriesTables() {}
 
-  /** The newest points of the series of one metric. */
-  public static Table ofMetric(List<ResourceMetrics> resources, Terminal terminal) {
-    Table table = table("~SERVICE", terminal);
-    for (ResourceMetrics resource : resources) {
-      String service = service(resource);
-      metrics(resource).forEach(metric -> row(table, service, LastPoint.of(metric), terminal));
-    }
-    return table;
+  /** An empty table for the series of one metric. */
+  public static Table ofMetric(Terminal terminal) {
+    return table("~SERVICE", terminal);
+  }
+
+  /** Adds the newest points of a resource's series to a table from {@link #ofMetric}. */
+  public static void add(ResourceMetrics resource, Table table, Terminal terminal) {
+    String service = service(resource);
+    metrics(resource).forEach(metric -> row(table, service, LastPoint.of(metric), terminal));
   }
 
   /** The newest points of the series that came from one resource. */

@@ -2,6 +2,7 @@ package io.heliograph.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.LogEntry;
@@ -149,18 +150,37 @@ class RenderingTest {
         .containsExactly("0 root", "1 call", "2 answer");
   }
 
+  /** A table of a million points must not be held as text. */
+  @Test
+  void page_prints_each_row_before_it_formats_the_next() {
+    StringWriter out = new StringWriter();
+    List<Long> linesPrinted = new ArrayList<>();
+    Table table = new Table(">N");
+    table.rows(() ->
+        Stream.of("1", "22", "333").map(cell -> {
+          linesPrinted.add(out.toString().lines().count());
+          return List.of(cell);
+        }));
+
+    new TerminalPage(new PrintWriter(out), Terminal.NONE).table(table);
+
+    assertThat(out.toString().lines()).containsExactly("  N", "  1", " 22", "333");
+    // The first pass only measures the column.
+    assertThat(linesPrinted).containsExactly(0L, 0L, 0L, 1L, 2L, 3L);
+  }
+
   @Test
   void table_aligns_and_cuts_text_before_numbers() {
     Table table = new Table("~NAME", ">COUNT");
     table.row("short", "5");
     table.row("x".repeat(60), "1234567890");
 
-    assertThat(table.lines(0))
+    assertThat(table.lines(0, header -> header))
         .containsExactly(
             "NAME" + " ".repeat(63) + "COUNT",
             "short" + " ".repeat(66) + "5",
             "x".repeat(60) + "  1234567890");
-    assertThat(table.lines(40))
+    assertThat(table.lines(40, header -> header))
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(40))
         .last()
         .asString()
