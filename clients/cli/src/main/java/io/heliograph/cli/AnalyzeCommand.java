@@ -1,9 +1,9 @@
 package io.heliograph.cli;
 
-import io.heliograph.cli.option.GateOptions;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.cli.option.DurationConverter;
 import io.heliograph.cli.option.Environment;
+import io.heliograph.cli.option.GateOptions;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.Aggregation;
@@ -69,7 +69,8 @@ final class AnalyzeCommand extends ServerCommand {
               client,
               query,
               range.boundedRange(Aggregation.DEFAULT_RANGE),
-              step, isExact || gate.isGiven(),
+              step,
+              isExact || gate.isGiven(),
               refines
                   ? Accuracy.ACCURACY_REFINE
                   : allowsEstimate ? Accuracy.ACCURACY_ESTIMATE : Accuracy.ACCURACY_UNSPECIFIED);
@@ -80,7 +81,9 @@ final class AnalyzeCommand extends ServerCommand {
           page -> page.table(AggregationTable.of(result, !step.isZero())));
       result.warnings().forEach(output.notices()::print);
       if (gate.isGiven()) {
-        return gate.judge(result.groups().stream().flatMapToDouble(Aggregation.Group::knownValues), output.notices());
+        return gate.judge(
+            result.groups().stream().flatMapToDouble(Aggregation.Group::knownValues),
+            output.notices());
       }
       return output.found(result.groups().size(), "nothing matches in the time range");
     }

@@ -1,6 +1,5 @@
 package io.heliograph.cli;
 
-import java.util.List;
 import com.google.common.collect.ImmutableMap;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.cli.alert.AlertsCommand;
@@ -36,6 +35,7 @@ import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -177,7 +177,10 @@ public final class HeliographCli {
     Completeness completeness = new Completeness();
     try {
       int status = completeness.during(() -> new RunLast().execute(parsed));
-      boolean hasResult = status == ExitStatus.FOUND || status == ExitStatus.NOT_FOUND || status == ExitStatus.REGRESSION;
+      boolean hasResult =
+          status == ExitStatus.FOUND
+              || status == ExitStatus.NOT_FOUND
+              || status == ExitStatus.REGRESSION;
       return hasResult && completeness.isMissingData() ? ExitStatus.PARTIAL : status;
     } finally {
       command.getOut().flush();
@@ -195,7 +198,9 @@ public final class HeliographCli {
     if (!encoding.equals("UTF-8") && arguments.stream().anyMatch(one -> one.contains("\uFFFD"))) {
       throw new ParameterException(
           command,
-          "an argument is not in the locale's charset, " + encoding + "; set LC_ALL to a UTF-8 locale from 'locale -a'");
+          "an argument is not in the locale's charset, "
+              + encoding
+              + "; set LC_ALL to a UTF-8 locale from 'locale -a'");
     }
   }
 

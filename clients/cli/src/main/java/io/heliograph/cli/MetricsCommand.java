@@ -1,13 +1,10 @@
 package io.heliograph.cli;
 
-import io.heliograph.cli.text.Table;
-import java.util.stream.DoubleStream;
-import io.heliograph.api.v1.QueriedSeries;
-import io.heliograph.cli.option.GateOptions;
 import io.heliograph.api.v1.GetSeriesRequest;
 import io.heliograph.api.v1.GetSeriesResponse;
 import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.ListMetricsResponse;
+import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.TimeRange;
@@ -15,6 +12,7 @@ import io.heliograph.cli.option.DurationConverter;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.Format;
+import io.heliograph.cli.option.GateOptions;
 import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.OutputOptions;
 import io.heliograph.cli.option.RangeOptions;
@@ -23,6 +21,7 @@ import io.heliograph.cli.query.QuerySteps;
 import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.text.OtlpJsonPrinter;
 import io.heliograph.cli.text.Page;
+import io.heliograph.cli.text.Table;
 import io.heliograph.cli.view.MetricTable;
 import io.heliograph.cli.view.QueriedValues;
 import io.heliograph.cli.view.SeriesTables;
@@ -30,9 +29,9 @@ import io.heliograph.client.HeliographClient;
 import io.heliograph.client.Parts;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -143,8 +142,8 @@ final class MetricsCommand extends ServerCommand {
             .setLimit(limit)
             .build();
     Page page = output.page();
-Table table = SeriesTables.ofMetric(page.terminal());
-boolean isFound = false;
+    Table table = SeriesTables.ofMetric(page.terminal());
+    boolean isFound = false;
     try (Parts<GetSeriesResponse> parts = client.series(request)) {
       while (parts.hasNext()) {
         GetSeriesResponse part = parts.next();
@@ -162,7 +161,9 @@ boolean isFound = false;
         }
       }
     }
-    if (!table.isEmpty()) { page.table(table); }
+    if (!table.isEmpty()) {
+      page.table(table);
+    }
     output.flush();
     return isFound;
   }
@@ -185,7 +186,9 @@ boolean isFound = false;
     response.getWarningsList().forEach(output.notices()::print);
     response.getInfosList().forEach(output.notices()::print);
     return gate.isGiven()
-        ? gate.judge(response.getSeriesList().stream().flatMapToDouble(MetricsCommand::values), output.notices())
+        ? gate.judge(
+            response.getSeriesList().stream().flatMapToDouble(MetricsCommand::values),
+            output.notices())
         : ExitStatus.found(response.getSeriesCount() > 0);
   }
 

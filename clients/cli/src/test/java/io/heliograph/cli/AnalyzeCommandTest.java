@@ -3,8 +3,6 @@ package io.heliograph.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.api.v1.Estimate;
@@ -37,6 +35,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class AnalyzeCommandTest {

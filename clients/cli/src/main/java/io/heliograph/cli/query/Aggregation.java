@@ -1,7 +1,5 @@
 package io.heliograph.cli.query;
 
-import java.util.stream.IntStream;
-import java.util.stream.DoubleStream;
 import com.google.protobuf.Message;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.Accuracy;
@@ -27,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -1,12 +1,12 @@
 package io.heliograph.cli.text;
 
-import java.util.function.UnaryOperator;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A text table whose columns are as wide as their widest cell. Numbers are right-aligned. On a
@@ -80,7 +80,6 @@ public final class Table {
   public Table withoutEmptyLastColumn() {
     if (rows().allMatch(row -> row.getLast().isEmpty())) {
       heads.removeLast();
-      
     }
     return this;
   }
@@ -102,7 +101,8 @@ public final class Table {
     if (columns > 0) {
       fit(widths, columns);
     }
-    return Stream.concat(Stream.of(headerStyle.apply(line(heads, widths))), rows().map(row -> line(row, widths)));
+    return Stream.concat(
+        Stream.of(headerStyle.apply(line(heads, widths))), rows().map(row -> line(row, widths)));
   }
 
   /** Renders the table in as few bytes as possible: unpadded cells separated by vertical bars. */

@@ -1,8 +1,6 @@
 package io.heliograph.cli.text;
 
-import com.google.common.collect.Streams;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** A page on standard output, with blank lines between sections. */

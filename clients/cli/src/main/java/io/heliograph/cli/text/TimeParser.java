@@ -2,16 +2,14 @@ package io.heliograph.cli.text;
 
 import static java.util.Objects.requireNonNullElse;
 
-import java.time.DateTimeException;
 import io.heliograph.syntax.GoDuration;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Parses human-readable times and durations. */
 public final class TimeParser {
@@ -25,7 +23,8 @@ public final class TimeParser {
 
   /**
    * Parses a time into Unix nanoseconds. Accepts {@code now}, a duration before now such as {@code
-   * 15m}, or a time such as {@code 2026-10-02 09:30:00.5+01:00}, whose trailing fields are optional. Without an offset, it is in UTC.
+   * 15m}, or a time such as {@code 2026-10-02 09:30:00.5+01:00}, whose trailing fields are
+   * optional. Without an offset, it is in UTC.
    *
    * @throws IllegalArgumentException if {@code text} has none of these formats
    */
@@ -49,7 +48,8 @@ public final class TimeParser {
     String time = requireNonNullElse(parts.group(2), "00:00").replace(',', '.');
     try {
       return unixNanos(
-          LocalDateTime.parse(parts.group(1) + "T" + time).toInstant(ZoneOffset.of(requireNonNullElse(parts.group(3), "Z"))));
+          LocalDateTime.parse(parts.group(1) + "T" + time)
+              .toInstant(ZoneOffset.of(requireNonNullElse(parts.group(3), "Z"))));
     } catch (DateTimeException e) {
       throw invalidTime(text);
     }
@@ -59,7 +59,8 @@ public final class TimeParser {
     return new IllegalArgumentException(
         "'"
             + text
-            + "' (expected: a duration before now such as 15m, or a time such as" + " 2026-10-02T09:30:00, in UTC unless it ends with an offset such as +01:00)");
+            + "' (expected: a duration before now such as 15m, or a time such as"
+            + " 2026-10-02T09:30:00, in UTC unless it ends with an offset such as +01:00)");
   }
 
   /** Converts to Unix nanoseconds, clamped to the range that the API can represent. */

@@ -1,6 +1,5 @@
 package io.heliograph.cli.view;
 
-import java.util.stream.IntStream;
 import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.cli.query.Aggregation;
 import io.heliograph.cli.query.Aggregation.Group;
@@ -10,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The table of an aggregation: a column per grouping field, and the largest groups first. */
 public final class AggregationTable {
@@ -39,17 +39,22 @@ public final class AggregationTable {
     }
     Table table = new Table(heads.toArray(String[]::new));
     for (Group group : largestFirst(groups)) {
-      table.rows(() -> IntStream.range(0, group.values().size()).mapToObj(i -> { List<String> cells = new ArrayList<>();
-        fields.forEach(field -> cells.add(group.fields().getOrDefault(field, Aggregation.MISSING)));
-        if (isOverTime) {
-          cells.add(Formats.timeMillis(group.timesUnixNano().get(i)));
-        }
-        String value = number(group.values().get(i), result.isExact());
-        cells.addAll(isEstimated ? estimate(value, group.confidence(), i) : List.of(value));
-        if (hasCounts) {
-          cells.add(count(group, i));
-        }
-        return cells; }));
+      table.rows(() ->
+          IntStream.range(0, group.values().size())
+              .mapToObj(i -> {
+                List<String> cells = new ArrayList<>();
+                fields.forEach(
+                    field -> cells.add(group.fields().getOrDefault(field, Aggregation.MISSING)));
+                if (isOverTime) {
+                  cells.add(Formats.timeMillis(group.timesUnixNano().get(i)));
+                }
+                String value = number(group.values().get(i), result.isExact());
+                cells.addAll(isEstimated ? estimate(value, group.confidence(), i) : List.of(value));
+                if (hasCounts) {
+                  cells.add(count(group, i));
+                }
+                return cells;
+              }));
     }
     return table;
   }

@@ -1,8 +1,5 @@
 package io.heliograph.cli.view;
 
-import java.util.stream.IntStream;
-import java.util.function.LongFunction;
-import java.util.HashMap;
 import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryLogsRequest;
@@ -16,11 +13,14 @@ import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.ToolPage;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -73,7 +73,8 @@ public final class QueriedValues {
                 response.getSeriesList().stream()
                     .flatMapToLong(
                         one -> valuesByTime(one).keySet().stream().mapToLong(Long::longValue)))
-            .distinct().sorted()
+            .distinct()
+            .sorted()
             .toArray();
   }
 
@@ -124,8 +125,17 @@ public final class QueriedValues {
     LongFunction<String> time = nanos -> texts.computeIfAbsent(nanos, Formats::timeMillis);
     for (QueriedSeries one : series) {
       String name = name(one);
-      table.rows(() -> IntStream.range(0, one.getValuesCount()).mapToObj(i -> List.of(time.apply(one.getTimesUnixNano(i)), name, Formats.number(one.getValues(i)))));
-      table.rows(() -> one.getHistogramsList().stream().map(histogram -> List.of(time.apply(histogram.getTimeUnixNano()), name, text(histogram))));
+      table.rows(() ->
+          IntStream.range(0, one.getValuesCount())
+              .mapToObj(i ->
+                  List.of(
+                      time.apply(one.getTimesUnixNano(i)),
+                      name,
+                      Formats.number(one.getValues(i)))));
+      table.rows(() ->
+          one.getHistogramsList().stream()
+              .map(histogram ->
+                  List.of(time.apply(histogram.getTimeUnixNano()), name, text(histogram))));
     }
     return table;
   }

@@ -45,7 +45,18 @@ class TimeParserTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "15", "m", "15 m", "-5m", "0s", "5m!", "2026-13-01", "2026-10-01T25:00", "2026-10-01T10:00+25:00"})
+      strings = {
+        "",
+        "15",
+        "m",
+        "15 m",
+        "-5m",
+        "0s",
+        "5m!",
+        "2026-13-01",
+        "2026-10-01T25:00",
+        "2026-10-01T10:00+25:00"
+      })
   void invalid_time_is_rejected_with_the_expected_format(String text) {
     assertThatThrownBy(() -> TimeParser.time(text, NOW))
         .isInstanceOf(IllegalArgumentException.class)

@@ -2,7 +2,6 @@ package io.heliograph.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.LogEntry;
@@ -26,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests terminal rendering of waterfalls, tables and log lines. */
@@ -157,10 +157,11 @@ class RenderingTest {
     List<Long> linesPrinted = new ArrayList<>();
     Table table = new Table(">N");
     table.rows(() ->
-        Stream.of("1", "22", "333").map(cell -> {
-          linesPrinted.add(out.toString().lines().count());
-          return List.of(cell);
-        }));
+        Stream.of("1", "22", "333")
+            .map(cell -> {
+              linesPrinted.add(out.toString().lines().count());
+              return List.of(cell);
+            }));
 
     new TerminalPage(new PrintWriter(out), Terminal.NONE).table(table);
 
