@@ -61,6 +61,7 @@ final class FrameDispatch {
 
   void apply(IngestFrame frame, LogPosition position) {
     heads.makeRoom(log);
+    log.retries().makeRoom(frame, position);
     boolean isInNewWindow = log.begin(frame, position);
     if (isInNewWindow) {
       endGenerations(position);

@@ -96,7 +96,8 @@ final class PointIngest implements LogConsumer {
             catalog,
             background.checkpoints(),
             background.compaction());
-    log = new AppliedLog(catalog.log(), config.maxTenants(), config.retention());
+    log =
+        new AppliedLog(catalog.directory(), catalog.log(), config.maxTenants(), config.retention());
     quotas = new SeriesQuotas(config, catalog, log);
     intake =
         new PointIntake(
@@ -111,7 +112,7 @@ final class PointIngest implements LogConsumer {
 
   @Override
   public StoreSnapshot snapshot(FileLinks links) {
-    return catalog.snapshot(links);
+    return log.retries().snapshot(catalog.snapshot(links), links);
   }
 
   @Override
@@ -362,6 +363,7 @@ final class PointIngest implements LogConsumer {
       isClosed = true;
       memory.release();
       heads.close(log);
+      log.retries().close();
       deletions.outcomes().cancel();
       return true;
     }

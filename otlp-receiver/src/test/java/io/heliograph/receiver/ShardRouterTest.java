@@ -38,6 +38,7 @@ import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -358,7 +359,7 @@ class ShardRouterTest {
   private long storedItems() {
     long items = 0;
     for (RecordingLog log : logs) {
-      RetryFilter filter = new RetryFilter();
+      RetryFilter filter = new RetryFilter(Path.of("unused"));
       long offset = 0;
       for (IngestFrame frame : log.frames()) {
         IngestFrame fresh = filter.filter(frame, new LogPosition(0, offset++));

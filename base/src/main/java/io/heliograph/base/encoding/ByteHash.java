@@ -37,19 +37,23 @@ public final class ByteHash {
 
   /** Another hash, which is faster for hundreds of bytes because four multiplications overlap. */
   public static long wide(byte[] source, int offset, int length, long seed) {
+    if (length < 64) {
+      return hash(source, offset, length, seed);
+    }
     long first = seed;
     long second = seed + MULTIPLIER_B;
     long third = seed + 2 * MULTIPLIER_B;
     long fourth = seed + 3 * MULTIPLIER_B;
-    int at = offset;
     int end = offset + length;
-    for (; at + 64 <= end; at += 64) {
+    for (int next = offset; next < end; next += 64) {
+      // The last block overlaps the one before, which saves the branches for a tail.
+      int at = Math.min(next, end - 64);
       first = absorb(source, at, first);
       second = absorb(source, at + 16, second);
       third = absorb(source, at + 32, third);
       fourth = absorb(source, at + 48, fourth);
     }
-    return hash(source, at, end - at, hash(first, second) + hash(third, fourth) + length);
+    return hash(hash(first, second) + hash(third, fourth), length);
   }
 
   private static long absorb(byte[] source, int at, long hash) {

@@ -32,13 +32,14 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
   private final Path directory;
   private final Path file;
   private final Map<Long, Integer> counts = new TreeMap<>();
-  private final RetryFilter retries = new RetryFilter();
+  private final RetryFilter retries;
   private ConsumerLogState log = new ConsumerLogState();
   private long passed;
   private long checkpointed;
 
   public SnapshotStore(Path directory) {
     this.directory = directory;
+    this.retries = new RetryFilter(directory);
     this.file = directory.resolve("snapshot");
     rollBack();
   }

@@ -242,6 +242,10 @@ public final class BlockCatalog implements AutoCloseable {
     return tenant;
   }
 
+  public Path directory() {
+    return directory;
+  }
+
   /** The committed log state: all frames before its positions are in blocks. */
   public LogState log() {
     return log;

@@ -18,6 +18,7 @@ import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.TenantRetention;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.storage.Retention;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +57,7 @@ public final class AppliedLog {
 
   private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
   private final Set<String> fixedMetadata = new HashSet<>();
-  private final RetryFilter retries = new RetryFilter();
+  private final RetryFilter retries;
   private volatile ConsumerLogState log;
   private volatile SpanSteps spans;
   private volatile SeriesBudget series;
@@ -70,7 +71,7 @@ public final class AppliedLog {
   /**
    * @param maxTenants maximum number of tenants at a time
    */
-  public AppliedLog(LogState begin, int maxTenants, Retention retention) {
+  public AppliedLog(Path directory, LogState begin, int maxTenants, Retention retention) {
     this.maxTenants = maxTenants;
     this.retention = retention;
     this.log = LogState.copy(begin.log());
@@ -79,6 +80,7 @@ public final class AppliedLog {
     this.rules = begin.retention();
     this.omissions = Omissions.decode(begin.limits(), begin.omissions());
     this.backfills = Backfills.decode(begin.backfills());
+    retries = new RetryFilter(directory);
     retries.restore(begin.retries().unsafeArray());
     offsets.putAll(begin.positions());
     tenants.putAll(begin.tenants());

@@ -144,13 +144,14 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       PageStoreConfig config,
       PageStoreEnvironment environment,
       Intake<R> intake) {
+    PageStoreLogState logState = new PageStoreLogState(directory);
     try {
-      PageStoreLogState logState = new PageStoreLogState();
       PageStore<R> store =
           PageStore.open(signal.label(), directory, config, environment, intake::newRows, logState);
       return new PageStoreConsumer<>(
           signal, store, intake, logState, environment.nanoTime(), config.publishInterval());
     } catch (StorageException e) {
+      logState.retries().close();
       intake.close();
       throw e;
     }
@@ -185,7 +186,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
 
   @Override
   public StoreSnapshot snapshot(FileLinks links) {
-    return store.snapshotFiles(links);
+    return logState.retries().snapshot(store.snapshotFiles(links), links);
   }
 
   @Override
@@ -236,6 +237,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
 
   @Override
   public void apply(IngestFrame frame, LogPosition position) {
+    logState.retries().makeRoom(frame, position);
     change(() -> {
       logState.log().given(position.partition(), frame.receivedUnixNanos());
       store.received(position, frame.receivedUnixNanos());
@@ -428,6 +430,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       try (intake) {
         store.close();
       } finally {
+        logState.retries().close();
         visibleFrames.end();
         deletions.outcomes().cancel();
       }

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.engine.ConsumerState;
 import io.heliograph.storage.search.TimeRange;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +21,14 @@ final class PageStoreLogState implements ConsumerState {
 
   private volatile ConsumerLogState log = new ConsumerLogState();
   private final List<PendingDeletion> deletions = new ArrayList<>();
-  private final RetryFilter retries = new RetryFilter();
+  private final RetryFilter retries;
 
   /** The longest retention of any tenant; zero if any tenant keeps its rows forever. */
   private volatile Duration longestAge = Duration.ZERO;
+
+  PageStoreLogState(Path directory) {
+    retries = new RetryFilter(directory);
+  }
 
   /** Hides the gaps whose period has expired for all tenants. */
   void reportGapsWithin(Retention retention) {

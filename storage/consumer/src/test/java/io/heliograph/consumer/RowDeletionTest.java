@@ -13,6 +13,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class RowDeletionTest {
     IngestFrame request =
         new IngestFrame(Signal.LOGS, "shop", 1, IngestFrame.OTLP_PROTOBUF, new byte[0], 0, 0)
             .withRequestId(new UUID(5, 6));
-    RetryFilter retries = new RetryFilter();
+    RetryFilter retries = new RetryFilter(Path.of("unused"));
     assertThat(retries.filter(request, new LogPosition(0, 0))).isNotNull();
     assertThat(retries.filter(request, new LogPosition(0, 1))).isNull();
 

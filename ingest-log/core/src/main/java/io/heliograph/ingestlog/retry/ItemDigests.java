@@ -23,19 +23,20 @@ final class ItemDigests {
   interface Sink {
     /**
      * @param item the item's place in the request, among those with and without a digest
-     * @param idHash a second hash, of the item's ID alone
+     * @param tag the item's sender and time; see {@link DigestFile}
      */
-    void digest(int item, long hash, int idHash);
-
-    /** Follows the items of each resource. */
-    void endResource();
+    void digest(int item, long hash, int tag);
   }
+
+  /** A tag's time counts steps of 17 ms, and wraps around after 4.9 hours. */
+  private static final int TIME_SHIFT = 24;
+
+  private static final int TIME_MASK = (1 << DigestFile.TIME_BITS) - 1;
 
   private final WireCursor resources = new WireCursor();
   private final WireCursor scopes = new WireCursor();
   private final WireCursor items = new WireCursor();
   private final WireCursor fields = new WireCursor();
-  private final WireCursor inner = new WireCursor();
   private final RecordUid uid = new RecordUid();
 
   /** Whether a request can have items with a digest. */
@@ -66,62 +67,68 @@ final class ItemDigests {
         enter(items, scopes);
         for (; next(items, OtlpTag.ScopeItems.ITEMS); count++) {
           if (isSpans) {
-            span(count, ofScope, sink);
+            span(count, ofResource, ofScope, sink);
           } else if (uid.isIn(items.array(), items.offset(), items.length())) {
-            logRecord(count, ofScope, sink);
+            logRecord(count, ofResource, ofScope, sink);
           }
         }
       }
-      sink.endResource();
     }
     return count;
   }
 
   /**
-   * Hashes a resource or a scope with its schema URL. A sum does not depend on the order of the
-   * attributes, which a Collector's processors can add in another order at each attempt.
+   * Hashes a resource or a scope. A sum does not depend on the order of the attributes, which a
+   * Collector's processors can add in another order at each attempt.
    */
   private long origin(WireCursor group, long seed) {
     long sum = seed;
     enter(fields, group);
-    for (int start = group.offset(); fields.nextField(); start = fields.end()) {
-      // ResourceItems and ScopeItems have the same three tags.
-      if (fields.tag() == OtlpTag.ResourceItems.RESOURCE) {
-        enter(inner, fields);
-        for (int at = fields.offset(); inner.nextField(); at = inner.end()) {
-          sum += ByteHash.hash(inner.array(), at, inner.end() - at, seed);
-        }
-      } else if (fields.tag() != OtlpTag.ResourceItems.SCOPE_ITEMS) {
-        sum += ByteHash.hash(fields.array(), start, fields.end() - start, ~seed);
+    // A resource and a scope have the same tag.
+    if (next(fields, OtlpTag.ResourceItems.RESOURCE)) {
+      int at = fields.offset();
+      for (enter(fields, fields); fields.nextField(); at = fields.end()) {
+        sum += ByteHash.hash(fields.array(), at, fields.end() - at, seed);
       }
     }
     return sum;
   }
 
-  private void span(int item, long seed, Sink sink) {
+  private void span(int item, long ofResource, long ofScope, Sink sink) {
     enter(fields, items);
-    long idHash =
-        next(fields, OtlpTag.Span.SPAN_ID)
-            ? ByteHash.hash(fields.array(), fields.offset(), fields.length(), 0)
-            : 0;
-    sink.digest(
-        item, ByteHash.wide(items.array(), items.offset(), items.length(), seed), (int) idHash);
+    // Skips the fields before the end time faster, if they are in their usual order.
+    fields.nextShort(OtlpTag.Span.TRACE_ID);
+    fields.nextShort(OtlpTag.Span.SPAN_ID);
+    fields.nextShort(OtlpTag.Span.PARENT_SPAN_ID);
+    fields.nextShort(OtlpTag.Span.NAME);
+    fields.nextSmallVarint(OtlpTag.Span.KIND);
+    fields.nextFixed64(OtlpTag.Span.START_TIME_UNIX_NANO);
+    int endTime = OtlpTag.Span.END_TIME_UNIX_NANO;
+    long unixNanos = fields.nextFixed64(endTime) || next(fields, endTime) ? fields.fixed64() : 0;
+    long hash = ByteHash.wide(items.array(), items.offset(), items.length(), ofScope);
+    sink.digest(item, hash, tag(ofResource, unixNanos));
   }
 
   /** The observed time is not hashed, because a Collector that reads a record again sets it. */
-  private void logRecord(int item, long seed, Sink sink) {
-    long hash = seed;
+  private void logRecord(int item, long ofResource, long ofScope, Sink sink) {
+    long hash = ofScope;
+    long unixNanos = 0;
     int from = items.offset();
     enter(fields, items);
     for (int start = from; fields.nextField(); start = fields.end()) {
-      if (fields.tag() == OtlpTag.LogRecord.OBSERVED_TIME_UNIX_NANO) {
+      if (fields.tag() == OtlpTag.LogRecord.TIME_UNIX_NANO) {
+        unixNanos = fields.fixed64();
+      } else if (fields.tag() == OtlpTag.LogRecord.OBSERVED_TIME_UNIX_NANO) {
         hash = ByteHash.hash(items.array(), from, start - from, hash);
         from = fields.end();
       }
     }
     hash = ByteHash.hash(items.array(), from, items.end() - from, hash);
-    long idHash = ByteHash.hash(items.array(), uid.text().offset(), uid.text().length(), 0);
-    sink.digest(item, hash, (int) idHash);
+    sink.digest(item, hash, tag(ofResource, unixNanos));
+  }
+
+  private static int tag(long ofResource, long unixNanos) {
+    return (int) ofResource << DigestFile.TIME_BITS | ((int) (unixNanos >> TIME_SHIFT) & TIME_MASK);
   }
 
   private static void enter(WireCursor cursor, WireCursor message) {

@@ -4,11 +4,16 @@ import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumMap;
@@ -20,15 +25,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the requests, spans and log records that a store has already received from its frames.
  * The decisions depend only on the log, so all stores and replicas agree on them.
  *
- * <p>Confined to the consumer's thread, except for {@link #duplicates}.
+ * <p>Confined to the consumer's thread, except for {@link #duplicates} and {@link #snapshot}.
  */
-public final class RetryFilter {
+public final class RetryFilter implements AutoCloseable {
   /*
    * A page store commits this state as of the last frame that it has applied, together with an
    * earlier position: that of its oldest row in memory. After a crash it replays frames whose digests
@@ -42,12 +48,12 @@ public final class RetryFilter {
   /** The recent digests of requests, by their kind. */
   private final Map<FrameKind, DigestWindow> requests = new EnumMap<>(FrameKind.class);
 
-  /** The same for items, and for runs of them; see {@link RepeatedItems}. */
+  /** The same for spans and log records. */
   private final Map<FrameKind, DigestWindow> items = new EnumMap<>(FrameKind.class);
 
-  private final Map<FrameKind, DigestWindow> runs = new EnumMap<>(FrameKind.class);
-  private final List<Map<FrameKind, DigestWindow>> windows = List.of(requests, items, runs);
-  private final RepeatedItems repeated = new RepeatedItems();
+  private final List<Map<FrameKind, DigestWindow>> windows = List.of(requests, items);
+  private final DigestDirectory directory;
+  private final MemoryBudget memory = ProcessBudget.MEMORY.chargingPart();
 
   /** For each log partition, the offset after the last frame that was decided. */
   private final Map<Integer, Long> decidedEnds = new TreeMap<>();
@@ -77,16 +83,46 @@ public final class RetryFilter {
   }
 
   /**
+   * @param directory the store's directory, for the digests that do not fit in memory
+   */
+  public RetryFilter(Path directory) {
+    this.directory = new DigestDirectory(directory);
+  }
+
+  /**
+   * Moves digests to a file if a frame needs their memory. A store calls this before it changes
+   * anything for the frame, so that it can retry after a failure.
+   *
+   * @throws io.heliograph.base.file.StorageUnavailableException if the write fails
+   */
+  public void makeRoom(IngestFrame frame, LogPosition position) {
+    for (int i = 0; i < windows.size() && !isDecided(position); i++) {
+      DigestWindow window = windows.get(i).get(frame.kind());
+      if (window != null && window.size() >= DigestWindow.IN_MEMORY_MAX) {
+        // A file has only digests of frames before the one that names it, whichever run wrote it.
+        // A replayed frame therefore never finds itself.
+        String name =
+            frame.kind().code() + "-" + i + "-" + position.partition() + "-" + position.offset();
+        window.spill(name, frame.receivedUnixNanos(), position.offset() + 1);
+      }
+    }
+  }
+
+  private boolean isDecided(LogPosition position) {
+    return position.offset() < decidedEnds.getOrDefault(position.partition(), 0L);
+  }
+
+  /**
    * Returns a frame without the requests and items that the store has already received. Must be
-   * called for every frame that the store applies, of any kind.
+   * called for every frame that the store applies, of any kind, after {@link #makeRoom}.
    *
    * @return null if nothing is left
    */
   public @Nullable IngestFrame filter(IngestFrame frame, LogPosition position) {
-    boolean isReplayed = position.offset() < decidedEnds.getOrDefault(position.partition(), 0L);
+    boolean isReplayed = isDecided(position);
     if (!isReplayed) {
       decidedEnds.put(position.partition(), position.offset() + 1);
-      maintain(frame);
+      maintain(frame, position);
     }
     if (!frame.kind().isExport() || frame.requestId() == null) {
       return frame;
@@ -132,10 +168,10 @@ public final class RetryFilter {
     boolean isNew =
         window.add(hash, (int) digest.getLeastSignificantBits(), request.receivedUnixNanos());
     if (isNew && ItemDigests.mayBeIn(request)) {
-      BitSet found = repeated.find(request, window(items, request), window(runs, request));
+      RepeatedItems repeated = new RepeatedItems(request, window(items, request));
       isNew = !repeated.areAll();
-      if (isNew && !found.isEmpty()) {
-        replayableItems.put(candidate, found);
+      if (isNew && !repeated.places().isEmpty()) {
+        replayableItems.put(candidate, repeated.places());
       }
     }
     if (!isNew) {
@@ -144,15 +180,17 @@ public final class RetryFilter {
     }
   }
 
-  private static DigestWindow window(Map<FrameKind, DigestWindow> byKind, IngestFrame request) {
-    return byKind.computeIfAbsent(request.kind(), _ -> new DigestWindow());
+  private DigestWindow window(Map<FrameKind, DigestWindow> byKind, IngestFrame request) {
+    return byKind.computeIfAbsent(request.kind(), _ -> new DigestWindow(directory));
   }
 
   /** Only frames that every store of a signal reads may change that signal's window. */
-  private void maintain(IngestFrame frame) {
+  private void maintain(IngestFrame frame, LogPosition position) {
     if (frame.kind() == FrameKind.TIME) {
       for (Map<FrameKind, DigestWindow> byKind : windows) {
-        byKind.values().forEach(window -> window.expire(frame.receivedUnixNanos()));
+        byKind
+            .values()
+            .forEach(window -> window.expire(frame.receivedUnixNanos(), position.offset() + 1));
         byKind.values().removeIf(DigestWindow::isEmpty);
       }
     } else if (frame.kind() == FrameKind.DELETION) {
@@ -183,17 +221,29 @@ public final class RetryFilter {
   /** Resets the state if the window has digests of missing frames, whose retries must be stored. */
   public void missing(LogEntry.Gap gap) {
     if (gap.fromOffset() < decidedEnds.getOrDefault(gap.partition(), 0L)) {
-      clear();
+      restore(new byte[0]);
     }
   }
 
-  /** Records that the store will not replay the frames below an offset. */
+  /** Records that the store will not replay the frames below an offset. Called on each tick. */
   public void checkpointed(int partition, long offset) {
     Predicate<Duplicate> isPassed =
         duplicate ->
             duplicate.position().partition() == partition && duplicate.position().offset() < offset;
     replayable.removeIf(isPassed);
     replayableItems.keySet().removeIf(isPassed);
+    directory.checkpointed(offset);
+    memory.chargeTotal(
+        "digests", directory.sizeBytes() + allWindows().mapToLong(DigestWindow::sizeBytes).sum());
+  }
+
+  private Stream<DigestWindow> allWindows() {
+    return windows.stream().flatMap(byKind -> byKind.values().stream());
+  }
+
+  /** Adds the files of digests to a snapshot of the store. Thread-safe. */
+  public StoreSnapshot snapshot(StoreSnapshot store, FileLinks links) {
+    return directory.snapshot(store, links);
   }
 
   /** The number of requests of a kind that were removed since startup. Thread-safe. */
@@ -208,11 +258,7 @@ public final class RetryFilter {
         && replayableItems.isEmpty()) {
       return new byte[0];
     }
-    int digests =
-        windows.stream()
-            .flatMap(byKind -> byKind.values().stream())
-            .mapToInt(DigestWindow::size)
-            .sum();
+    int digests = allWindows().mapToInt(DigestWindow::size).sum();
     // Growing would copy several MiB, and then double them.
     ByteOutput out = new ByteOutput(digests * (DigestSet.ENCODED_DIGEST_BYTES + 1) + (1 << 12));
     out.varint(VERSION);
@@ -235,6 +281,7 @@ public final class RetryFilter {
       duplicate.encode(out);
       out.byteString(places.toByteArray());
     });
+    allWindows().forEach(window -> window.encodeFiles(out));
     return out.toByteArray();
   }
 
@@ -245,7 +292,11 @@ public final class RetryFilter {
    */
   public void restore(byte[] committed) {
     clear();
-    ByteInput in = new ByteInput(committed);
+    decode(new ByteInput(committed));
+    directory.expireOthers();
+  }
+
+  private void decode(ByteInput in) {
     // Without the state of another version, retries count twice for some minutes. Nothing is lost.
     if (in.remaining() == 0 || in.varint() != VERSION) {
       return;
@@ -258,12 +309,13 @@ public final class RetryFilter {
     }
     for (Map<FrameKind, DigestWindow> byKind : windows) {
       for (int remaining = countIfAny(in); remaining > 0; remaining--) {
-        byKind.put(FrameKind.ofCode(in.u8()), DigestWindow.decode(in));
+        byKind.put(FrameKind.ofCode(in.u8()), DigestWindow.decode(in, directory));
       }
     }
     for (int remaining = countIfAny(in); remaining > 0; remaining--) {
       replayableItems.put(Duplicate.decode(in), BitSet.valueOf(in.byteString()));
     }
+    allWindows().forEach(window -> window.decodeFiles(in, countIfAny(in)));
   }
 
   /** The last lists of a state may be absent, and are then empty. */
@@ -276,5 +328,13 @@ public final class RetryFilter {
     decidedEnds.clear();
     replayable.clear();
     replayableItems.clear();
+    directory.closeAll();
+  }
+
+  /** Releases the files and the memory. The store must have committed for the last time. */
+  @Override
+  public void close() {
+    clear();
+    memory.releaseAll();
   }
 }

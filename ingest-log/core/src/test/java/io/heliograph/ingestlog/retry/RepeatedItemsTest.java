@@ -1,32 +1,49 @@
 package io.heliograph.ingestlog.retry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.ItemRewriter;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Spans and log records that are sent again in other requests. Each is known by its name. */
 class RepeatedItemsTest {
 
-  private final RetryFilter filter = new RetryFilter();
+  private final FaultFileSystem files = FaultFileSystem.create();
+  private RetryFilter filter = new RetryFilter(files.path("/"));
   private long offset;
+
+  @AfterEach
+  void close() {
+    filter.close();
+  }
 
   @Test
   void spans_countOnce_inAnyBatchAndOrder() {
@@ -110,18 +127,71 @@ class RepeatedItemsTest {
   }
 
   @Test
-  void exportInAnotherBatch_countsOnce_afterMoreSpansThanTheWindowHolds() {
-    byte[] export = group("shop", "", numbered(0, 5_000));
-    apply(frame(Signal.TRACES, "t", export, group("cart", "", span(1, "a"))));
-    int capacity = DigestWindow.GENERATIONS_MAX * DigestSet.SIZE_MAX;
-    IngestFrame others = frame(Signal.TRACES, "t", group("other", "", numbered(0, capacity)));
-    assertThat(filter.filter(others, new LogPosition(0, offset++))).isSameAs(others);
+  void spansInFiles_countOnce_inAnyOrder_afterARestartFromASnapshot(@TempDir Path root)
+      throws IOException {
+    Path store = Files.createDirectory(root.resolve("store"));
+    filter = new RetryFilter(store);
+    apply(shop(ended("a", 10), ended("b", 20), ended("wrong clock", 5_000)));
+    fillMemory("first");
+    apply(shop(ended("c", 30), ended("late", 15)));
+    fillMemory("second");
+    apply(shop(ended("d", 40)));
+    byte[] committed = filter.encode();
+    StoreSnapshot snapshot =
+        filter.snapshot(new StoreSnapshot() {}, new FileLinks(store, root.resolve("copy")));
+    snapshot.prepare();
+    snapshot.capture();
+    filter.close();
 
-    assertThat(apply(frame(Signal.TRACES, "t", group("cart", "", span(2, "b")), export)))
-        .containsExactly("b");
-    assertThat(apply(frame(Signal.TRACES, "t", group("shop", "", numbered(2_500, 5_000)))))
-        .as("only the run that a split has cut")
-        .hasSizeLessThan(1_000);
+    filter = new RetryFilter(root.resolve("copy"));
+    filter.restore(committed);
+
+    assertThat(committed).hasSizeLessThan(300);
+    assertThat(apply(shop(ended("d", 40), ended("new", 20), ended("b", 20), ended("late", 15))))
+        .containsExactly("new");
+    assertThat(apply(shop(ended("c", 30), ended("a", 10), ended("a", 11)))).containsExactly("a");
+  }
+
+  @Test
+  void file_isWrittenAgainAfterAFailure_andDeletedOnlyOnceNoCommitListsIt() throws IOException {
+    long usedBefore = ProcessBudget.MEMORY.usedBytes("digests");
+    apply(spans("a"));
+    fillMemory("first");
+    byte[] beforeTheFile = filter.encode();
+    long committedOffset = offset;
+    files.limitCapacity(1 << 20);
+    assertThatThrownBy(() -> apply(spans("b", "a")))
+        .isInstanceOf(StorageUnavailableException.class);
+    files.limitCapacity(Long.MAX_VALUE);
+    assertThat(apply(spans("b", "a"))).containsExactly("b");
+
+    filter.restore(beforeTheFile);
+    offset = committedOffset;
+    assertThat(apply(spans("b", "a"))).as("replay").containsExactly("b");
+    apply(TimeFrames.frame(Instant.EPOCH.plus(DigestWindow.PERIOD)));
+    assertThat(apply(spans("c", "a"))).containsExactly("c");
+    apply(TimeFrames.frame(Instant.EPOCH.plus(DigestWindow.PERIOD).plusSeconds(1)));
+
+    filter.checkpointed(0, offset - 1);
+    assertThat(FileLinks.children(files.path("/"))).hasSize(1);
+    filter.checkpointed(0, offset);
+    assertThat(FileLinks.children(files.path("/"))).isEmpty();
+    assertThat(apply(spans("d", "a"))).containsExactly("d", "a");
+    assertThat(ProcessBudget.MEMORY.usedBytes("digests") - usedBefore).isGreaterThan(10 << 20);
+    filter.close();
+    assertThat(ProcessBudget.MEMORY.usedBytes("digests")).isEqualTo(usedBefore);
+  }
+
+  @Test
+  void corruptFile_costsOnlyItsDigests() throws IOException {
+    apply(spans("a"));
+    fillMemory("first");
+    apply(spans("b"));
+    files.flipBit(FileLinks.children(files.path("/")).getFirst(), 1_000);
+
+    filter.restore(filter.encode());
+
+    assertThat(apply(spans("b", "a"))).containsExactly("a");
   }
 
   @Test
@@ -146,13 +216,14 @@ class RepeatedItemsTest {
         .isEqualTo(
             "0101000200"
                 + "020101010000000000000001ebe81ff4914307ec5b025b9600020101000000000000000110500fa0a967d8029b80288800"
-                + "02010101000000000000000122f7a646c85212bf9a46dbda00020101000000000000000198353bfa1dbe044107126f2f00"
-                + "02010101000000000000000144ee4d8d90a5247e348db6b500020101000000000000000198353bfa1dbe044107126f2f00"
-                + "010000000102");
+                + "0201010100000000000000019776a07bb1dbcac50000307a00020101000000000000000198353bfa1dbe04410000307a00"
+                + "010000000102"
+                + "00000000");
   }
 
   private List<String> apply(IngestFrame frame) {
     List<String> names = new ArrayList<>();
+    filter.makeRoom(frame, new LogPosition(0, offset));
     IngestFrame fresh = filter.filter(frame, new LogPosition(0, offset++));
     if (fresh != null && fresh.kind().isExport()) {
       int tag = fresh.kind() == FrameKind.LOGS ? OtlpTag.LogRecord.EVENT_NAME : OtlpTag.Span.NAME;
@@ -183,9 +254,23 @@ class RepeatedItemsTest {
     return frame(Signal.LOGS, "t", group("shop", "", records));
   }
 
-  private static byte[][] numbered(int from, int to) {
+  private void fillMemory(String resource) {
     WireWriter out = new WireWriter();
-    return IntStream.range(from, to).mapToObj(id -> span(id, "n", out)).toArray(byte[][]::new);
+    byte[][] spans = new byte[DigestWindow.IN_MEMORY_MAX][];
+    Arrays.setAll(spans, id -> span(id, "", out));
+    IngestFrame others = frame(Signal.TRACES, "t", group(resource, "", spans));
+    assertThat(filter.filter(others, new LogPosition(0, offset++))).isSameAs(others);
+  }
+
+  private static IngestFrame shop(byte[]... spans) {
+    return frame(Signal.TRACES, "t", group("shop", "", spans));
+  }
+
+  private static byte[] ended(String name, long seconds) {
+    return new WireWriter()
+        .string(OtlpTag.Span.NAME, name)
+        .fixed64(OtlpTag.Span.END_TIME_UNIX_NANO, SECONDS.toNanos(seconds))
+        .toByteArray();
   }
 
   private static byte[] span(long id, String name) {

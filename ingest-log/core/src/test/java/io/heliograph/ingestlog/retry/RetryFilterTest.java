@@ -13,19 +13,26 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
+import io.heliograph.testkit.fs.FaultFileSystem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RetryFilterTest {
 
-  private final RetryFilter filter = new RetryFilter();
+  private final RetryFilter filter = new RetryFilter(FaultFileSystem.create().path("/"));
   private long offset;
   private long unixNanos = 1;
+
+  @AfterEach
+  void close() {
+    filter.close();
+  }
 
   @Test
   void sameBytes_areRemoved_onlyForTheSameTenantAndSignal() {
@@ -73,19 +80,19 @@ class RetryFilterTest {
   }
 
   @Test
-  void flood_dropsTheOldestDigests_andNoDistinctRequest() {
-    int capacity = DigestWindow.GENERATIONS_MAX * DigestSet.SIZE_MAX;
-    for (int i = 0; i <= capacity; i++) {
-      var _ = filter.filter(request("" + i), new LogPosition(0, offset++));
+  void flood_movesTheDigestsToAFile_andDropsNoDistinctRequest() {
+    for (int i = 0; i <= DigestWindow.IN_MEMORY_MAX; i++) {
+      IngestFrame request = request(Signal.METRICS, "t", "" + i);
+      filter.makeRoom(request, new LogPosition(0, offset));
+      var _ = filter.filter(request, new LogPosition(0, offset++));
     }
-    assertThat(filter.duplicates(FrameKind.TRACES)).isZero();
+    assertThat(filter.duplicates(FrameKind.METRICS)).isZero();
     byte[] committed = filter.encode();
     filter.restore(committed);
 
-    assertThat(committed).hasSizeLessThan(6 << 20);
-    assertThat(apply(request("" + DigestSet.SIZE_MAX))).isEmpty();
-    assertThat(apply(request("" + capacity))).isEmpty();
-    assertThat(apply(request("" + (DigestSet.SIZE_MAX - 1)))).hasSize(1);
+    assertThat(committed).hasSizeLessThan(100);
+    assertThat(apply(request(Signal.METRICS, "t", "0"))).isEmpty();
+    assertThat(apply(request(Signal.METRICS, "t", "" + DigestWindow.IN_MEMORY_MAX))).isEmpty();
   }
 
   @Test
@@ -157,8 +164,9 @@ class RetryFilterTest {
                 + "01010000000000000001"
                 + "69435a3c8eae1f533043d0c1"
                 + "01017401"
-                + "01010001017401".repeat(2)
-                + "00");
+                + "01010001017401"
+                + "00"
+                + "0000");
   }
 
   @Test
