@@ -50,7 +50,7 @@ public record RuleSettings(
   /** Returns a copy with another default step for subqueries. */
   public RuleSettings withSubqueryStep(Duration step) {
     return new RuleSettings(
-        new PromqlQuery.Settings(queries.lookbackMillis(), step.toMillis()),
+        new PromqlQuery.Settings(queries.lookbackMillis(), step.toMillis(), false),
         externalLabels,
         externalUrl,
         outageTolerance,

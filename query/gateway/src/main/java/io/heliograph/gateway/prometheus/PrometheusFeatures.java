@@ -33,7 +33,7 @@ final class PrometheusFeatures {
         "promql_operators",
         enabled(
             Stream.of(
-                    Stream.of(BinaryOperator.values()).map(BinaryOperator::text).distinct(),
+                    Stream.of(BinaryOperator.values()).map(BinaryOperator::text),
                     Stream.of(Aggregator.values()).map(Aggregator::text),
                     Stream.of("=~", "!~", "@"))
                 .flatMap(operators -> operators)),

@@ -145,7 +145,7 @@ public final class MetricEstimate {
           binary.parts().stream().allMatch(operand -> isMonotonic(query, operand))
               && switch (binary.operator()) {
                 case ADD, SUBTRACT, MULTIPLY -> true;
-                case DIVIDE_OR_NAN -> isPositive(query, binary.right());
+                case DIVIDE -> isPositive(query, binary.right());
                 default -> false;
               };
       default -> false;

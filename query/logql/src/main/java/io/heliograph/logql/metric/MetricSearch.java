@@ -30,7 +30,7 @@ public record MetricSearch(
 
   /** Disables lookback, because the series have samples exactly at the steps. */
   private static final PromqlQuery.Settings SETTINGS =
-      new PromqlQuery.Settings(1, PromqlQuery.Settings.DEFAULT.subqueryStepMillis());
+      new PromqlQuery.Settings(1, PromqlQuery.Settings.DEFAULT.subqueryStepMillis(), true);
 
   /** Multiplies the series limit if the query reduces the series to a few. */
   private static final int REDUCED_SERIES_FACTOR = 100;

@@ -60,12 +60,10 @@ final class MetricParser {
     return left;
   }
 
-  /** LogQL has all PromQL binary operators except atan2, and a division of its own. */
+  /** LogQL has all PromQL binary operators except atan2. */
   private Optional<BinaryOperator> operator(int precedence) {
     return BinaryOperator.of(tokens.peek(), precedence)
-        .filter(operator -> operator != BinaryOperator.ATAN2)
-        .map(operator ->
-            operator == BinaryOperator.DIVIDE ? BinaryOperator.DIVIDE_OR_NAN : operator);
+        .filter(operator -> operator != BinaryOperator.ATAN2);
   }
 
   /** Parses the next operator and its right operand, and checks the operand types. */

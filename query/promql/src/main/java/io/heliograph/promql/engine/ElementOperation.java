@@ -3,6 +3,7 @@ package io.heliograph.promql.engine;
 import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.AnnotationReporter;
 import io.heliograph.promql.evaluation.EvaluationBudget;
+import io.heliograph.promql.evaluation.PromqlQuery;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.histogram.CounterResetHint;
 import io.heliograph.promql.histogram.FloatHistogram;
@@ -16,7 +17,11 @@ import io.heliograph.promql.syntax.BinaryOperator.Kind;
  * @param isBool whether a comparison returns 0 or 1 instead of filtering
  */
 record ElementOperation(
-    BinaryOperator operator, boolean isBool, AnnotationReporter notes, EvaluationBudget budget) {
+    BinaryOperator operator,
+    boolean isBool,
+    PromqlQuery.Settings settings,
+    AnnotationReporter notes,
+    EvaluationBudget budget) {
 
   /** Whether the operator changes the values, so that the metric name is dropped. */
   boolean changesValues() {
@@ -36,7 +41,7 @@ record ElementOperation(
     for (int step = both.from(); step < both.to(); step++) {
       if (isPlain) {
         if (left.isFloat(step) && right.isFloat(step)) {
-          result.set(step, operator.calculate(left.floatAt(step), right.floatAt(step)));
+          result.set(step, settings.calculate(operator, left.floatAt(step), right.floatAt(step)));
         }
       } else if (left.isPresent(step) && right.isPresent(step)) {
         apply(left, right, kept, step, result);
@@ -51,7 +56,7 @@ record ElementOperation(
     if (operator.kind() == Kind.COMPARISON && left.isFloat(step) == right.isFloat(step)) {
       compare(left, right, kept, step, result);
     } else if (left.isFloat(step) && right.isFloat(step) && operator.kind() == Kind.ARITHMETIC) {
-      result.set(step, operator.calculate(left.floatAt(step), right.floatAt(step)));
+      result.set(step, settings.calculate(operator, left.floatAt(step), right.floatAt(step)));
     } else if (left.isHistogram(step) && right.isHistogram(step)) {
       histograms(left.histogramAt(step), right.histogramAt(step), step, result);
     } else if (left.isHistogram(step) && right.isFloat(step)) {

@@ -177,7 +177,11 @@ final class Evaluator {
     }
     ElementOperation operation =
         new ElementOperation(
-            binary.operator(), binary.isBool(), context.notes(binary.location()), context.budget());
+            binary.operator(),
+            binary.isBool(),
+            context.query().settings(),
+            context.notes(binary.location()),
+            context.budget());
     boolean isScalarLeft = binary.left().type() == ExprType.SCALAR;
     if (isScalarLeft || binary.right().type() == ExprType.SCALAR) {
       Expr vector = isScalarLeft ? binary.right() : binary.left();
@@ -216,7 +220,10 @@ final class Evaluator {
       case Binary binary -> {
         double[] left = scalar(binary.left(), steps);
         double[] right = scalar(binary.right(), steps);
-        Arrays.setAll(values, step -> binary.operator().calculate(left[step], right[step]));
+        Arrays.setAll(
+            values,
+            step ->
+                context.query().settings().calculate(binary.operator(), left[step], right[step]));
       }
       case Call call -> values = new ScalarCall(new Invocation(this, call, steps)).evaluate();
       default -> throw new IllegalStateException("not a scalar: " + expression);

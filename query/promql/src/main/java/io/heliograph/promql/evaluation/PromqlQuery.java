@@ -1,6 +1,7 @@
 package io.heliograph.promql.evaluation;
 
 import io.heliograph.promql.series.SeriesSource;
+import io.heliograph.promql.syntax.BinaryOperator;
 import io.heliograph.promql.syntax.Expr;
 
 /**
@@ -44,8 +45,15 @@ public record PromqlQuery(
    * @param lookbackMillis the lookback delta: the maximum age of a sample for an instant vector
    *     selector
    * @param subqueryStepMillis the default subquery resolution
+   * @param isZeroDivisorNan whether a division by zero gives NaN, as in LogQL, and not infinity
    */
-  public record Settings(long lookbackMillis, long subqueryStepMillis) {
-    public static final Settings DEFAULT = new Settings(300_000, 60_000);
+  public record Settings(long lookbackMillis, long subqueryStepMillis, boolean isZeroDivisorNan) {
+    public static final Settings DEFAULT = new Settings(300_000, 60_000, false);
+
+    /** Applies an operator to two floats. */
+    public double calculate(BinaryOperator operator, double left, double right) {
+      boolean isNan = isZeroDivisorNan && operator == BinaryOperator.DIVIDE && right == 0;
+      return isNan ? Double.NaN : operator.calculate(left, right);
+    }
   }
 }

@@ -27,8 +27,6 @@ public enum BinaryOperator {
   SUBTRACT("-", 4, Kind.ARITHMETIC),
   MULTIPLY("*", 5, Kind.ARITHMETIC),
   DIVIDE("/", 5, Kind.ARITHMETIC),
-  /** LogQL's division, which gives NaN for a divisor of zero. No text is parsed to it. */
-  DIVIDE_OR_NAN("/", 5, Kind.ARITHMETIC),
   MODULO("%", 5, Kind.ARITHMETIC),
   ATAN2("atan2", 5, Kind.ARITHMETIC),
   POWER("^", 6, Kind.ARITHMETIC);
@@ -45,9 +43,7 @@ public enum BinaryOperator {
   static final int SIGN_PRECEDENCE = 5;
 
   private static final Map<String, BinaryOperator> BY_TEXT =
-      Stream.of(values())
-          .collect(
-              Collectors.toMap(BinaryOperator::text, Function.identity(), (first, _) -> first));
+      Stream.of(values()).collect(Collectors.toMap(BinaryOperator::text, Function.identity()));
 
   private final String text;
   private final int precedence;
@@ -88,7 +84,6 @@ public enum BinaryOperator {
       case SUBTRACT -> left - right;
       case MULTIPLY -> left * right;
       case DIVIDE -> left / right;
-      case DIVIDE_OR_NAN -> right == 0 ? Double.NaN : left / right;
       case MODULO -> left % right;
       case POWER -> power(left, right);
       case ATAN2 -> Math.atan2(left, right);

@@ -95,7 +95,7 @@ public record QueryShape(long windowMillis, Kind kind) {
           isByNumber
               ? left
               : binary.left().bare() instanceof Expr.NumberLiteral ? right : Kind.OTHER;
-      case DIVIDE, DIVIDE_OR_NAN -> isByNumber ? left : Kind.OTHER;
+      case DIVIDE -> isByNumber ? left : Kind.OTHER;
       default -> left == Kind.ABSENCE && isByNumber ? left : Kind.OTHER;
     };
   }

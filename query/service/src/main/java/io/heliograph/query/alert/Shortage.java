@@ -85,7 +85,7 @@ public final class Shortage {
           when all.aggregator() == Aggregator.SUM || all.aggregator() == Aggregator.COUNT ->
           true;
       case Expr.Binary ratio
-          when ratio.operator().text().equals("/")
+          when ratio.operator() == BinaryOperator.DIVIDE
               && ratio.right().type() == ExprType.VECTOR
               && isCount(ratio.right(), hasCounts) ->
           false;

@@ -124,7 +124,7 @@ public final class PromqlQueries {
     return lookbackMillis <= 0
         ? PromqlQuery.Settings.DEFAULT
         : new PromqlQuery.Settings(
-            lookbackMillis, PromqlQuery.Settings.DEFAULT.subqueryStepMillis());
+            lookbackMillis, PromqlQuery.Settings.DEFAULT.subqueryStepMillis(), false);
   }
 
   private EvaluationSteps steps(QueryRequest request) {
