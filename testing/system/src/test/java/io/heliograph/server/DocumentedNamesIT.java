@@ -55,8 +55,8 @@ class DocumentedNamesIT {
 
   private Set<String> presentNames() throws Exception {
     Set<String> names = new HashSet<>(ApiNames.all());
-    for (ConfigKey key : ConfigKey.values()) {
-      names.add("setting " + key.key() + " " + key.environmentVariable());
+    for (String key : ConfigKey.allNames()) {
+      names.add("setting " + key + " " + ConfigKey.variableOf(key));
     }
     names.addAll(CommandNames.of(CliCommands.all()));
     for (Class<?> program :

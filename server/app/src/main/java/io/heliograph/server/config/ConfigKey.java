@@ -1,8 +1,11 @@
 package io.heliograph.server.config;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Every key that can be configured, with its default. {@code docs/configuration.md} lists them. */
 public enum ConfigKey {
@@ -302,16 +305,6 @@ public enum ConfigKey {
       Kind.TEXT,
       "",
       "Label that distinguishes the replicas of a Prometheus HA pair, if it is not prometheus_replica or __replica__"),
-  METRICS_HA_CLUSTER_LABELS(
-      "metrics.ha-cluster-labels",
-      Kind.LIST,
-      "cluster,prometheus",
-      "Has no effect, because pairs need no election"),
-  METRICS_HA_FAILOVER_TIMEOUT(
-      "metrics.ha-failover-timeout",
-      Kind.DURATION,
-      "15s",
-      "Has no effect, because pairs need no failover"),
 
   PROFILES_RETENTION("profiles.retention", Kind.DURATION, "7d", "Retention period for profiles"),
   PROFILES_MAX_SIZE(
@@ -532,6 +525,10 @@ public enum ConfigKey {
   DRAIN_TIMEOUT(
       "drain-timeout", Kind.DURATION, "10s", "Time allowed for requests in flight at shutdown");
 
+  /** Keys that a release had. They are ignored, so that its configuration still starts. */
+  static final Set<String> REMOVED =
+      Set.of("metrics.ha-cluster-labels", "metrics.ha-failover-timeout");
+
   /** The type of a value. */
   public enum Kind {
     TEXT("text"),
@@ -570,6 +567,11 @@ public enum ConfigKey {
     this.description = description;
   }
 
+  /** The names that a configuration may have, including the removed ones. */
+  public static List<String> allNames() {
+    return Stream.concat(Arrays.stream(values()).map(ConfigKey::key), REMOVED.stream()).toList();
+  }
+
   /** The key with this name. */
   static Optional<ConfigKey> named(String key) {
     return Arrays.stream(values()).filter(candidate -> candidate.key.equals(key)).findFirst();
@@ -593,6 +595,10 @@ public enum ConfigKey {
 
   /** The environment variable that sets this key. */
   public String environmentVariable() {
+    return variableOf(key);
+  }
+
+  public static String variableOf(String key) {
     return "HELIOGRAPH_" + key.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
   }
 }

@@ -83,21 +83,25 @@ public final class Settings {
     }
     file.ifPresent(path ->
         ConfigFile.read(path)
-            .forEach((name, value) -> values.put(key(name, value.origin()), value)));
+            .forEach((name, value) ->
+                key(name, value.origin()).ifPresent(key -> values.put(key, value))));
     putEnvironment(values, environment);
     commandLine.forEach((name, text) ->
-        putArgument(values, key(TextFiles.strip(name), COMMAND_LINE), text, COMMAND_LINE));
+        key(TextFiles.strip(name), COMMAND_LINE)
+            .ifPresent(key -> putArgument(values, key, text, COMMAND_LINE)));
     Settings settings = new Settings(values);
     settings.check();
     return settings;
   }
 
-  private static ConfigKey key(String name, String origin) {
-    return ConfigKey.named(name)
-        .orElseThrow(() ->
-            new ConfigException(
-                "unknown key '%s' in %s (expected: one of those in docs/configuration.md%s)"
-                    .formatted(name, origin, suggestion(name))));
+  /** Empty for a removed key. */
+  private static Optional<ConfigKey> key(String name, String origin) {
+    if (!ConfigKey.allNames().contains(name)) {
+      throw new ConfigException(
+          "unknown key '%s' in %s (expected: one of those in docs/configuration.md%s)"
+              .formatted(name, origin, suggestion(name)));
+    }
+    return ConfigKey.named(name);
   }
 
   /**
@@ -130,8 +134,7 @@ public final class Settings {
           && !variable.startsWith("HELIOGRAPH_APPLY_SECRET_")
           && !(environment.containsKey("KUBERNETES_SERVICE_HOST")
               && SERVICE_LINK.matcher(variable).matches())
-          && List.of(ConfigKey.values()).stream()
-              .noneMatch(key -> key.environmentVariable().equals(variable))) {
+          && ConfigKey.allNames().stream().map(ConfigKey::variableOf).noneMatch(variable::equals)) {
         throw new ConfigException(
             "unknown environment variable " + variable + " (see docs/configuration.md)");
       }

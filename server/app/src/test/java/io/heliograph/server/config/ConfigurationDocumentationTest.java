@@ -64,7 +64,7 @@ class ConfigurationDocumentationTest {
     List<Row> rows = new ArrayList<>();
     for (String line : Files.readAllLines(page())) {
       Matcher matcher = ROW.matcher(line);
-      if (matcher.matches()) {
+      if (matcher.matches() && !ConfigKey.REMOVED.contains(matcher.group(1))) {
         rows.add(new Row(matcher.group(1), matcher.group(2), matcher.group(3)));
       }
     }

@@ -195,6 +195,18 @@ class SettingsTest {
   }
 
   @Test
+  void removed_key_is_ignored() throws IOException {
+    Settings settings =
+        Settings.resolve(
+            file("metrics:\n  ha-cluster-labels: [cluster]"),
+            Map.of("HELIOGRAPH_METRICS_HA_FAILOVER_TIMEOUT", "1m"),
+            Map.of("metrics.ha-failover-timeout", "1m"));
+
+    assertThat(settings.differences(Settings.resolve(Optional.empty(), Map.of(), Map.of())))
+        .isEmpty();
+  }
+
+  @Test
   void variable_of_the_launcher_is_ignored() {
     assertThat(
             Settings.resolve(
