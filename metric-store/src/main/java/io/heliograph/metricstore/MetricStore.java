@@ -310,7 +310,7 @@ public final class MetricStore extends StoredMetrics implements SignalStore, Lim
         .flatMap(known -> known.view().generations().stream())
         .filter(view -> !view.isEnded())
         .map(GenerationView::generation)
-        .mapToInt(generation -> generation.whileLocked(generation::seriesCount))
+        .mapToInt(generation -> generation.size().counted())
         .max()
         .orElse(0);
   }

@@ -27,6 +27,7 @@ import io.heliograph.metricstore.write.HeadWriter;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.WireWriter;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * apply lock, except for methods marked thread-safe.
  */
 final class PointIntake {
+
+  private static final Duration CROWDED_AGE = Duration.ofMinutes(2);
 
   private final MetricStoreConfig config;
   private final BlockCatalog catalog;
@@ -152,7 +155,9 @@ final class PointIntake {
         warnings.dropped(tenant.name(), dropped, bounds.limits().reached(), quotas.seriesLimit());
       }
 
-      if (applied.endsGeneration() || volumes.isFull(log.series().announced().exemplarsOfBlock())) {
+      if (applied.endsGeneration()
+          || (bounds.limits().isCrowdedByReplacedSeries(generation) && isOld(tenant, position))
+          || volumes.isFull(log.series().announced().exemplarsOfBlock())) {
         ending.add(tenant);
       }
       return applied.verdict();
@@ -160,6 +165,12 @@ final class PointIntake {
       heads.grow(generation.bufferBytes() - before);
       catalog.changes().added(tenant.name(), applier.written());
     }
+  }
+
+  /** While a pair sends series with and without its label, each new generation is crowded again. */
+  private boolean isOld(Tenant tenant, LogPosition position) {
+    long begun = tenant.view().current(position.partition()).orElseThrow().frames().timeUnixNanos();
+    return log.unixNanos(position.partition()) - begun >= CROWDED_AGE.toNanos();
   }
 
   void countSpans(IngestFrame frame, LogPosition position) {

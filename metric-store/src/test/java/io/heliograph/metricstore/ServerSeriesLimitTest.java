@@ -21,6 +21,7 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.remote.SealedUnit;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.time.Duration;
@@ -84,6 +85,47 @@ class ServerSeriesLimitTest {
     send("steady", 0, 300);
 
     assertThat(active("steady", "flood")).containsExactly(300, 100);
+  }
+
+  @Test
+  void prometheusPair_countsOnce_alsoAfterARestart() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    scrape("a", 300);
+    scrape("b", 300);
+    assertThat(store().totalSeries()).isEqualTo(300);
+    store().checkpoint();
+    harness.restart();
+
+    scrape("b", LIMIT + 10);
+    scrape("a", LIMIT);
+
+    assertThat(store().totalSeries()).isEqualTo(LIMIT);
+    assertThat(active("a")).containsExactly(LIMIT);
+    assertThat(store().droppedPoints("a")).containsEntry("series_limit", 10L);
+  }
+
+  @Test
+  void manyReplicas_holdAtMostTwiceTheLimit() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+
+    IntStream.range(0, 10).forEach(replica -> scrape("r" + replica, 100));
+
+    assertThat(store().droppedPoints("a")).containsEntry("series_limit", 1_000L - 2 * LIMIT);
+  }
+
+  @Test
+  void pair_thatBeginsToStoreItsLabel_losesNoSample() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    scrape("", 380);
+    harness.pass(Duration.ofMinutes(2));
+
+    for (int round = 0; round < 2; round++) {
+      scrape("a", 380);
+      scrape("b", 380);
+    }
+
+    assertThat(store().totalSeries()).isEqualTo(380);
+    assertThat(store().droppedPoints("a")).containsEntry("series_limit", 0L);
   }
 
   @Test
@@ -320,6 +362,25 @@ class ServerSeriesLimitTest {
 
   private void send(String tenant, int from, int to) {
     harness.send(tenant, gauges(from, to, ""));
+  }
+
+  /** Sends series of a Prometheus replica, in requests of 20. */
+  private void scrape(String replica, int series) {
+    harness.clock.advance(Duration.ofSeconds(1));
+    for (int first = 0; first < series; first += 20) {
+      Metric.Builder metric =
+          Metric.newBuilder()
+              .setName("depth")
+              .addMetadata(RandomMetrics.text("prometheus.series", "samples"));
+      for (int i = first; i < Math.min(series, first + 20); i++) {
+        NumberDataPoint.Builder point = point("" + i).toBuilder();
+        if (!replica.isEmpty()) {
+          point.addAttributes(RandomMetrics.text("__replica__", replica));
+        }
+        metric.getGaugeBuilder().addDataPoints(point);
+      }
+      harness.append(harness.frame("a", Points.data("shop", metric.build())));
+    }
   }
 
   private MetricsData gauges(int from, int to, String padding) {

@@ -56,6 +56,8 @@ public final class Generation implements SeriesIndex {
   /** Two values per series: its least and its greatest timestamp. */
   private final LongColumn times = new LongColumn();
 
+  private final ReplicaSeries replicas;
+  private int copies;
   private int overflowAttributes = -1;
   private int overflowSeriesCount;
   private long labelBytes;
@@ -72,6 +74,7 @@ public final class Generation implements SeriesIndex {
     for (PartKind kind : PartKind.all()) {
       dictionaries[kind.index()] = new PartDictionary(kind);
     }
+    replicas = new ReplicaSeries(table, dictionary(PartKind.ATTRIBUTES), metrics);
     newDefinitions = Definitions.none();
   }
 
@@ -120,11 +123,19 @@ public final class Generation implements SeriesIndex {
   /**
    * A generation's size between two frames.
    *
+   * @param counted the series that count towards the limits; see {@link #countedWith}
    * @param weight see {@link #weight}
+   * @param storedWeight the same with all copies, which a merge must hold in memory
    * @param indexBytes the approximate memory of the index
    */
-  public record Size(int series, int seriesOfLargestMetric, int weight, long indexBytes) {
-    public static final Size EMPTY = new Size(0, 0, 0, 0);
+  public record Size(
+      int series,
+      int counted,
+      int seriesOfLargestMetric,
+      int weight,
+      int storedWeight,
+      long indexBytes) {
+    public static final Size EMPTY = new Size(0, 0, 0, 0, 0, 0);
   }
 
   /** Requires no lock, so monitoring does not wait for a wide selection. */
@@ -134,6 +145,10 @@ public final class Generation implements SeriesIndex {
 
   SeriesTable table() {
     return table;
+  }
+
+  ReplicaSeries replicas() {
+    return replicas;
   }
 
   MetricVariants metrics() {
@@ -187,7 +202,9 @@ public final class Generation implements SeriesIndex {
 
   private void add(int[] parts) {
     setTimes(table.size(), Long.MAX_VALUE, Long.MIN_VALUE);
-    table.add(parts);
+    boolean isCopy = replicas.add(parts);
+    copies += isCopy ? 1 : 0;
+    table.add(parts, isCopy);
     overflowSeriesCount += parts[PartKind.ATTRIBUTES.index()] == overflowAttributes ? 1 : 0;
   }
 
@@ -198,17 +215,19 @@ public final class Generation implements SeriesIndex {
 
   /** Publishes the weight, the size and the extent after a frame. Requires the write lock. */
   void publishSizes() {
-    long bytes = table.sizeBytes() + times.sizeBytes();
+    long bytes = table.sizeBytes() + times.sizeBytes() + replicas.sizeBytes();
     for (PartDictionary dictionary : dictionaries) {
       bytes += dictionary.sizeBytes();
     }
-    int weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, table.size(), Integer.MAX_VALUE);
-    size = new Size(table.size(), metrics.seriesOfLargestGroup(), weight, bytes);
+    int stored = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, table.size(), Integer.MAX_VALUE);
+    int counted = counted(table.size(), copies);
+    int weight = (int) ((long) stored * counted / Math.max(1, table.size()));
+    size = new Size(table.size(), counted, metrics.seriesOfLargestGroup(), weight, stored, bytes);
     buffer.publishExtent();
   }
 
   /**
-   * The generation's usage of the server-wide limit: its series count, or more if the labels are
+   * The generation's usage of the server-wide limit: its counted series, or more if the labels are
    * long. Depends only on the definitions. Requires no lock.
    */
   public int weight() {
@@ -225,8 +244,30 @@ public final class Generation implements SeriesIndex {
    * Estimates the weight with one more series, whose new parts also add terms. Requires the write
    * lock.
    */
-  long weightWith(long newPartBytes) {
-    return Math.max(table.size() + 1L, (labelBytes + 2 * newPartBytes) / LABEL_BYTES_PER_SERIES);
+  long weightWith(long newPartBytes, boolean isCopy) {
+    long series = table.size() + 1L;
+    long stored = Math.max(series, (labelBytes + 2 * newPartBytes) / LABEL_BYTES_PER_SERIES);
+    return stored * countedWith(isCopy) / series;
+  }
+
+  /**
+   * The series that would count towards the limits with one more. Copies are free, but they need
+   * memory, so at least half of all series count. Requires the write lock.
+   */
+  int countedWith(boolean isCopy) {
+    return counted(table.size() + 1, copies + (isCopy ? 1 : 0));
+  }
+
+  private static int counted(int series, int copies) {
+    return series - Math.min(copies, series / 2);
+  }
+
+  /**
+   * Whether some copies count only because series without the label came before them. Must not be
+   * called while a frame is applied.
+   */
+  boolean hasReplacedSeries() {
+    return copies > table.size() / 2 && replicas.hasGainedLabel();
   }
 
   /** The memory of all parts. Requires the write lock. */

@@ -38,6 +38,7 @@ final class MetricVariants {
   private final IntColumn groups = new IntColumn();
   private final IntColumn shapes = new IntColumn();
   private final BitSet withoutMetadata = new BitSet();
+  private final BitSet ofPrometheus = new BitSet();
   private final IntColumn seriesOfMetric = new IntColumn();
   private final IntColumn seriesOfGroup = new IntColumn();
   private final IntColumn olderOfGroup = new IntColumn();
@@ -46,8 +47,10 @@ final class MetricVariants {
 
   @SuppressWarnings("EnumOrdinal") // Never stored.
   void add(int metric, byte[] part) {
+    Optional<Key> named = key(part);
+    ofPrometheus.set(metric, named.isPresent());
     groups.set(
-        metric, key(part).map(key -> groupOfKey.computeIfAbsent(key, _ -> metric)).orElse(metric));
+        metric, named.map(key -> groupOfKey.computeIfAbsent(key, _ -> metric)).orElse(metric));
     shapes.set(metric, PointShape.of(SeriesParts.type(view.wrap(part, 0, part.length))).ordinal());
     withoutMetadata.set(metric, !hasMetadata(part));
   }
@@ -81,6 +84,10 @@ final class MetricVariants {
     return key(part).map(groupOfKey::get).orElse(-1);
   }
 
+  boolean isOfPrometheus(int metric) {
+    return ofPrometheus.get(metric);
+  }
+
   boolean hasMetadata(int metric) {
     return !withoutMetadata.get(metric);
   }
@@ -100,7 +107,11 @@ final class MetricVariants {
 
   void addSeries(int metric, int count) {
     seriesOfMetric.set(metric, seriesOf(metric) + count);
-    seriesOfGroup.set(group(metric), seriesOfGroup.atOrZero(group(metric)) + count);
+  }
+
+  /** Records a series that counts towards its metric's limit. */
+  void addToGroup(int metric) {
+    seriesOfGroup.set(group(metric), seriesOfGroup(metric) + 1);
     seriesOfLargestGroup = Math.max(seriesOfLargestGroup, seriesOfGroup(metric));
   }
 

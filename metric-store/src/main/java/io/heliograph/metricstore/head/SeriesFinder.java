@@ -169,14 +169,22 @@ final class SeriesFinder {
   /** The series of a point of the current metric; NONE if it is new and a limit is reached. */
   int series(AttributesView attributes) {
     int series = existing(attributes);
-    if (series == NONE && limits.hasRoom(generation, group, seriesOfMetric(), newPartBytes())) {
+    if (series == NONE && (hasRoom(false) || (isCopy() && hasRoom(true)))) {
       series = define();
     }
     expected = series + 1;
     return series;
   }
 
-  /** The same, without creating a series. */
+  private boolean hasRoom(boolean isCopy) {
+    return limits.hasRoom(generation, group, seriesOfMetric(), newPartBytes(), isCopy);
+  }
+
+  private boolean isCopy() {
+    return generation.replicas().isCopy(ordinals, group, parts[PartKind.ATTRIBUTES.index()]);
+  }
+
+  /** The same as {@link #series}, without creating one. */
   int existing(AttributesView attributes) {
     sent.reset();
     SentAttributes.write(attributes.messages(), sent);

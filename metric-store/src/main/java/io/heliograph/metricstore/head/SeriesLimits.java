@@ -96,7 +96,7 @@ public final class SeriesLimits {
    * limit. Requires no lock.
    */
   public long room(Generation.Size size) {
-    long ofTenant = (long) tenantLimit - size.series();
+    long ofTenant = (long) tenantLimit - size.counted();
     long ofMetric = (long) metricLimitMax() - size.seriesOfLargestMetric();
     if (metricLimit == AUTO) {
       // Each new series adds to the metric's recent growth, and takes from the free room.
@@ -113,7 +113,7 @@ public final class SeriesLimits {
   public List<LimitUse> uses(String tenant, Generation generation) {
     List<LimitUse> uses = new ArrayList<>();
     LimitUse ofHeap = OF_TENANT.ofTenant(tenant, generation.weight(), serverLimit());
-    LimitUse configured = OF_TENANT.ofTenant(tenant, generation.seriesCount(), tenantLimit);
+    LimitUse configured = OF_TENANT.ofTenant(tenant, generation.size().counted(), tenantLimit);
     uses.add(configured.ratio() > ofHeap.ratio() ? configured : ofHeap);
     IntStream.range(0, generation.partCount(PartKind.METRIC))
         .filter(metric -> generation.hasPart(PartKind.METRIC, metric))
@@ -154,37 +154,50 @@ public final class SeriesLimits {
 
   /**
    * @param newPartBytes length of the series' parts that the generation does not have yet
+   * @param isCopy see {@link ReplicaSeries}
    */
-  boolean hasRoom(Generation generation, int metric, int seriesOfMetric, long newPartBytes) {
-    if (seriesOfMetric >= metricLimit(generation, metric)) {
+  boolean hasRoom(
+      Generation generation, int metric, int seriesOfMetric, long newPartBytes, boolean isCopy) {
+    if (!isCopy && seriesOfMetric >= metricLimit(generation, metric)) {
       reached = Kind.METRIC;
-    } else if (generation.seriesCount() >= tenantLimit) {
+    } else if (generation.countedWith(isCopy) > tenantLimit) {
       reached = Kind.TENANT;
-    } else if (!fits(generation, newPartBytes, serverLimit())) {
+    } else if (!fits(generation, newPartBytes, isCopy, serverLimit())) {
       reached = Kind.SERVER;
     } else {
       return true;
     }
-    return generation.weightWith(newPartBytes) <= ceiling.getAsInt();
+    return generation.weightWith(newPartBytes, isCopy) <= ceiling.getAsInt();
+  }
+
+  /**
+   * Whether a generation is within a tenth of a limit, because a pair has begun to store its label.
+   * For example, 80,000 series without the label and their 160,000 copies count as 120,000. The
+   * former get no more points, so in a new generation the pair counts as 80,000.
+   */
+  public boolean isCrowdedByReplacedSeries(Generation generation) {
+    return generation.hasReplacedSeries()
+        && (withExcess(generation.size().counted()) >= tenantLimit
+            || withExcess(generation.weight()) >= serverLimit());
   }
 
   boolean hasRoomForOverflow(Generation generation, int seriesOfMetric, long newPartBytes) {
-    return generation.seriesCount() <= withExcess(tenantLimit)
+    return generation.countedWith(false) - 1 <= withExcess(tenantLimit)
         && seriesOfMetric <= withExcess(metricLimitMax())
         && hasRoomForParts(generation, newPartBytes);
   }
 
   /** Whether the parts of an overflow series fit, or the metadata of a known series. */
   boolean hasRoomForParts(Generation generation, long newPartBytes) {
-    return fits(generation, newPartBytes, withExcess(serverLimit()));
+    return fits(generation, newPartBytes, false, withExcess(serverLimit()));
   }
 
   private static long withExcess(int limit) {
     return limit + limit / 10L;
   }
 
-  private boolean fits(Generation generation, long newPartBytes, long weight) {
-    return generation.weightWith(newPartBytes) <= weight
+  private boolean fits(Generation generation, long newPartBytes, boolean isCopy, long weight) {
+    return generation.weightWith(newPartBytes, isCopy) <= weight
         && generation.partBytes() + newPartBytes <= partBytesMax;
   }
 
@@ -211,7 +224,8 @@ public final class SeriesLimits {
     }
     long free =
         Math.min(
-            tenantLimit - generation.seriesCount(), serverLimit() + 1L - generation.weightWith(0));
+            tenantLimit + 1L - generation.countedWith(false),
+            serverLimit() + 1L - generation.weightWith(0, false));
     return Math.clamp(
         generation.metrics().olderSeriesOf(metric) + free, AUTO_METRIC_LIMIT_MIN, metricLimitMax());
   }

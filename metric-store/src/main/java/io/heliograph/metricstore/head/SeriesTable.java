@@ -27,6 +27,9 @@ final class SeriesTable {
   /** The numbers whose definitions were in a corrupt increment. */
   private final BitSet lost = new BitSet();
 
+  /** See {@link ReplicaSeries}. */
+  private final BitSet copies = new BitSet();
+
   /** By attributes: their first series, plus one. Most have no other, and need no hash table. */
   private final IntColumn firstOfAttributes = new IntColumn();
 
@@ -113,8 +116,9 @@ final class SeriesTable {
   }
 
   /** Adds a series with the next number. */
-  void add(int[] parts) {
+  void add(int[] parts, boolean isCopy) {
     int series = size++;
+    copies.set(series, isCopy);
     for (int kind = 0; kind < PartKind.COUNT; kind++) {
       ordinals[kind].set(series, parts[kind]);
     }
@@ -125,8 +129,11 @@ final class SeriesTable {
     }
     postings.add(series, parts);
     metrics.addSeries(parts[METRIC], 1);
+    if (!isCopy) {
+      metrics.addToGroup(parts[METRIC]);
+    }
     for (; firstRecent < size - size / RECENT_DIVISOR; firstRecent++) {
-      if (isDefined(firstRecent)) {
+      if (isDefined(firstRecent) && !copies.get(firstRecent)) {
         metrics.addOlderSeries(ordinals[METRIC].at(firstRecent));
       }
     }

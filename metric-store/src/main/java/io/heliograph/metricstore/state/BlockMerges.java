@@ -79,7 +79,7 @@ final class BlockMerges {
    */
   private List<OpenBlock> sealSlices(
       Tenant tenant, GenerationView ended, List<StoredIncrement> increments, Windows windows) {
-    int slices = slices(ended.generation().weight());
+    int slices = slices(ended.generation().size().storedWeight());
     long sequence = ended.increments().getLast().entry().sequence();
     GenerationSource all = new GenerationSource(ended.generation(), increments);
     List<OpenBlock> blocks = new ArrayList<>();

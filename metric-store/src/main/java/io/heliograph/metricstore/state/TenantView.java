@@ -39,7 +39,7 @@ public record TenantView(
   }
 
   /** The open generation for a log partition. */
-  Optional<GenerationView> current(int partition) {
+  public Optional<GenerationView> current(int partition) {
     return generations.stream()
         .filter(view -> !view.isEnded() && view.frames().partition() == partition)
         .findAny();

@@ -105,7 +105,7 @@ public final class HeadWriter {
   private void updateLimit() {
     long series = 0;
     for (Tenant tenant : catalog.tenants()) {
-      series += Math.max(SeriesShares.used(tenant), SeriesShares.unsealed(tenant));
+      series += Math.max(SeriesShares.stored(tenant, false), SeriesShares.stored(tenant, true));
     }
     limitBytes = Math.min(bytesMax, Math.max(BYTES_MIN, BYTES_PER_SERIES * series));
   }
@@ -171,7 +171,8 @@ public final class HeadWriter {
    * replay or a backfill can end generations faster than compaction seals them.
    */
   public void awaitSealing(AppliedLog log) {
-    long unsealed = catalog.tenants().stream().mapToLong(SeriesShares::unsealed).sum();
+    long unsealed =
+        catalog.tenants().stream().mapToLong(tenant -> SeriesShares.stored(tenant, true)).sum();
     if (catalog.isOversized(unsealed)) {
       checkpoint.await();
       var _ = start(log);

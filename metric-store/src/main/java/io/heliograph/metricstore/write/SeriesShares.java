@@ -8,6 +8,7 @@ import io.heliograph.metricstore.state.Tenant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * Divides the server-wide series limit among tenants. Series are counted by {@link
@@ -54,20 +55,20 @@ public final class SeriesShares {
 
   /** The series of a tenant that count towards the limit. Thread-safe. */
   public static long used(Tenant tenant) {
-    return weight(tenant, false);
+    return sum(tenant, false, Generation.Size::weight);
   }
 
-  /** The series of a tenant's generations that have ended but are not yet sealed. Thread-safe. */
-  static long unsealed(Tenant tenant) {
-    return weight(tenant, true);
+  /** The series that a tenant's open or ended generations hold in memory. Thread-safe. */
+  static long stored(Tenant tenant, boolean isEnded) {
+    return sum(tenant, isEnded, Generation.Size::storedWeight);
   }
 
-  private static long weight(Tenant tenant, boolean isEnded) {
-    long weight = 0;
+  private static long sum(Tenant tenant, boolean isEnded, ToIntFunction<Generation.Size> weight) {
+    long sum = 0;
     for (GenerationView view : tenant.view().generations()) {
-      weight += view.isEnded() == isEnded ? view.generation().weight() : 0;
+      sum += view.isEnded() == isEnded ? weight.applyAsInt(view.generation().size()) : 0;
     }
-    return weight;
+    return sum;
   }
 
   /** The series to reserve for each tenant when the generations of a log partition end. */

@@ -11,7 +11,7 @@ import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.RequestPieces;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
-import io.heliograph.wire.metric.PrometheusMetadata;
+import io.heliograph.wire.metric.ReplicaLabels;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -22,8 +22,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class RemoteWriteTranslation {
 
-  private static final byte[] REPLICA =
-      PrometheusMetadata.REPLICA_LABEL.getBytes(StandardCharsets.UTF_8);
+  private static final byte[] REPLICA = ReplicaLabels.STORED.getBytes(StandardCharsets.UTF_8);
 
   private final RemoteWriteVersion version;
   private final Slice body;

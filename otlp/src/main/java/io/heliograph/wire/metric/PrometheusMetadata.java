@@ -1,7 +1,5 @@
 package io.heliograph.wire.metric;
 
-import java.util.List;
-
 /**
  * Keys and values in the metadata of metrics that came from Prometheus.
  *
@@ -21,12 +19,6 @@ public final class PrometheusMetadata {
 
   /** The points have no value: each only carries an exemplar, which came without its sample. */
   public static final String EXEMPLARS = "exemplars";
-
-  /** The label under which remote write stores the label of {@code metrics.ha-replica-label}. */
-  public static final String REPLICA_LABEL = "__replica__";
-
-  /** The labels that name a replica: the default of the Prometheus Operator, and that of Mimir. */
-  public static final List<String> REPLICA_LABELS = List.of("prometheus_replica", REPLICA_LABEL);
 
   private PrometheusMetadata() {}
 }

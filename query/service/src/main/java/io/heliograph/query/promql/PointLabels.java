@@ -8,6 +8,7 @@ import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.KeyValueView;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
+import io.heliograph.wire.metric.ReplicaLabels;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ final class PointLabels {
       utf8 = name.getBytes(UTF_8);
       label = areLabels ? name : AttributeNaming.label(name);
       hash = LabelHash.ofName(label);
-      isReplica = areLabels && ReplicaLabel.NAMES.contains(label);
+      isReplica = areLabels && ReplicaLabels.NAMES.contains(label);
       isKept = request.kept().contains(label) && (!isReplica || isRequested());
       isKeptByOriginalName =
           !name.equals(label)

@@ -1,12 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.promql.series.Labels;
-import io.heliograph.wire.KeyValueView;
-import io.heliograph.wire.WireCursor;
-import io.heliograph.wire.metric.PrometheusMetadata;
-import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
-import java.util.List;
+import io.heliograph.wire.metric.ReplicaLabels;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,8 +10,6 @@ import java.util.regex.Pattern;
  * hide a resource attribute, so that the replicas' series become one.
  */
 final class ReplicaLabel {
-
-  static final List<String> NAMES = PrometheusMetadata.REPLICA_LABELS;
 
   /** The Operator's shards differ only in this label too. Its first shard has no such suffix. */
   private static final Pattern OPERATOR_SHARD = Pattern.compile("(-shard-\\d++)-\\d++$");
@@ -32,7 +25,7 @@ final class ReplicaLabel {
    */
   static Labels hide(Labels labels) {
     Labels shown = labels;
-    for (String name : NAMES) {
+    for (String name : ReplicaLabels.NAMES) {
       String replica = labels.get(name);
       if (!replica.isEmpty()) {
         Matcher shard = OPERATOR_SHARD.matcher(replica);
@@ -41,39 +34,5 @@ final class ReplicaLabel {
       }
     }
     return shown;
-  }
-
-  /** The replica in an OTLP KeyValueList; empty if there is none. */
-  static String of(byte[] list) {
-    String replica = "";
-    KeyValueView attribute = new KeyValueView();
-    for (WireCursor cursor = new WireCursor().reset(list, 0, list.length); cursor.nextField(); ) {
-      attribute.wrap(list, cursor.offset(), cursor.length());
-      replica = isReplica(attribute) ? replica + attribute.value().content().utf8() : replica;
-    }
-    return replica;
-  }
-
-  /** Whether two OTLP KeyValueLists are equal except for the replica. */
-  static boolean areOtherwiseEqual(byte[] one, byte[] other) {
-    return Arrays.equals(without(one), without(other));
-  }
-
-  private static byte[] without(byte[] list) {
-    ByteArrayOutputStream others = new ByteArrayOutputStream(list.length);
-    KeyValueView attribute = new KeyValueView();
-    for (WireCursor cursor = new WireCursor().reset(list, 0, list.length); cursor.nextField(); ) {
-      attribute.wrap(list, cursor.offset(), cursor.length());
-      if (!isReplica(attribute)) {
-        others.write(list, cursor.offset(), cursor.length());
-      }
-    }
-    return others.toByteArray();
-  }
-
-  private static boolean isReplica(KeyValueView attribute) {
-    int length = attribute.key().length();
-    return (length == NAMES.getFirst().length() || length == NAMES.getLast().length())
-        && NAMES.contains(attribute.key().utf8());
   }
 }

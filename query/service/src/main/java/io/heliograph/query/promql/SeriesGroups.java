@@ -10,6 +10,7 @@ import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.promql.DistinguishingLabels.Owner;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.wire.metric.ReplicaLabels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -108,8 +109,9 @@ final class SeriesGroups {
       if (decoded.containsKey(member)
           || !series.haveSameSender(members[0], member)
           || !(series.haveSame(PartKind.ATTRIBUTES, members[0], member)
-              || ReplicaLabel.areOtherwiseEqual(
-                  series.attributes(members[0]), series.attributes(member)))) {
+              || Arrays.equals(
+                  ReplicaLabels.without(series.attributes(members[0])),
+                  ReplicaLabels.without(series.attributes(member))))) {
         return false;
       }
     }
@@ -197,7 +199,8 @@ final class SeriesGroups {
     Map<String, IntStream.Builder> replicas = new TreeMap<>();
     for (int member : members) {
       replicas
-          .computeIfAbsent(ReplicaLabel.of(series.attributes(member)), _ -> IntStream.builder())
+          .computeIfAbsent(
+              ReplicaLabels.valueIn(series.attributes(member)), _ -> IntStream.builder())
           .add(member);
     }
     return replicas.values().stream().map(one -> one.build().toArray()).toList();
