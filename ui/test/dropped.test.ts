@@ -18,7 +18,7 @@ const processed = (spans: number, dropped: boolean) => ({
 });
 
 test.skipIf(!hasChromium || url === undefined)(
-  "the page of a service says that its SDK has dropped spans",
+  "the list of services and the page of one say that its SDK has dropped spans",
   async () => {
     const browser = await openBrowser();
     const spans = Array.from({ length: 10 }, (_, index) => ({
@@ -43,7 +43,9 @@ test.skipIf(!hasChromium || url === undefined)(
     await sendJson(`${url}/api/heliograph/v1/StateService/ListJobs`, TENANT, {});
 
     const page = await browser.blankTab();
-    await page.goto(`${url}/services/cart?tenant=${TENANT}`);
+    await page.goto(`${url}/services?tenant=${TENANT}`);
+    const listed = page.getByRole("status").filter({ hasText: "These services lost spans" });
+    await listed.getByRole("link", { name: "cart" }).click();
     const notice = page.getByRole("status").filter({ hasText: "lost 500 of its spans (5.0%)" });
     await notice.waitFor();
     await expect(page.getByText("lacks spans")).toHaveCount(3);

@@ -1,12 +1,9 @@
-import { useQuery } from "@tanstack/react-query";
 import { CreateAlert } from "../alerts/CreateAlert";
 import { promqlIn } from "../api/environment";
-import { readListDroppedSpansResponse } from "../api/generated/readers/dropped";
-import { timeRangeJson } from "../api/traces";
-import { BACKGROUND } from "../app/queries";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { Strip } from "../controls/states";
+import { useDroppedSpans } from "../services/useDroppedSpans";
 
 interface Props {
   readonly service: string;
@@ -16,18 +13,8 @@ interface Props {
 
 /** Says that a service's figures lack the spans that its SDKs have lost in the range. */
 export default function DroppedSpans({ service, isMark = false }: Props) {
-  const { http, range, listKey } = useSession();
-  const { data } = useQuery({
-    queryKey: ["dropped spans", service, ...listKey],
-    queryFn: async ({ signal }) => {
-      const request = { service, range: timeRangeJson(range) };
-      const json = await http.call("DroppedSpanService/ListDroppedSpans", request, signal);
-      return { service, found: readListDroppedSpansResponse(json).services };
-    },
-    meta: BACKGROUND,
-    placeholderData: (previous) => (previous?.service === service ? previous : undefined),
-  });
-  const found = data?.found ?? [];
+  const { http } = useSession();
+  const found = useDroppedSpans(service);
   if (isMark) {
     return (
       found.length > 0 && (

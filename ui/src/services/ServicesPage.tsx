@@ -34,6 +34,7 @@ import { useServiceGroups } from "../app/useServiceGroups";
 import css from "./services.module.css";
 
 const CallDetail = lazy(async () => ({ default: (await import("./CallDetail")).CallDetail }));
+const DroppingServices = lazy(() => import("./DroppingServices"));
 const EmptyResult = lazy(async () => ({
   default: (await import("../traces/EmptyResult")).EmptyResult,
 }));
@@ -95,6 +96,9 @@ export function ServicesPage() {
     <>
       <LoadingBar on={result.isFetching || health.isFetching} />
       <HealthErrorStrip results={[health]} />
+      <Suspense>
+        <DroppingServices shared={shared} />
+      </Suspense>
       {result.error && data && <StaleStrip query={result} />}
       <div className={css.page}>
         <section className={css.table}>

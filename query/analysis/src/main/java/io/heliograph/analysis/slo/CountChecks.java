@@ -1,5 +1,6 @@
 package io.heliograph.analysis.slo;
 
+import io.heliograph.api.v1.Slo;
 import io.heliograph.analysis.slo.objective.Indicator;
 import io.heliograph.analysis.slo.objective.IndicatorChecks;
 import io.heliograph.analysis.slo.objective.MetricSelector;
@@ -34,6 +35,9 @@ final class CountChecks {
 
   /** A metric without samples for this long may have been renamed, or be a rare delta. */
   private static final Duration SILENCE_MAX = Duration.ofHours(6);
+
+  /** The largest losses come first, and further notices would hide them. */
+  private static final int DROPPING_SERVICES_MAX = 5;
 
   private final Objective objective;
   private final EventQueries queries;
@@ -76,9 +80,7 @@ final class CountChecks {
         checkProportions();
       }
       checks.probes().forEach(this::probe);
-      if (!objective.slo().hasRatio() && !objective.slo().getService().isEmpty()) {
-        queries.droppedSpans(objective.slo(), start, end).forEach(this::checkDropped);
-      }
+      droppedSpans(checks).forEach(this::checkDropped);
       checks.firstValues().ifPresent(this::checkFirstValues);
     } catch (EvaluationException e) {
       markUncertain("The counts could not be checked: " + e.getMessage());
@@ -109,6 +111,25 @@ final class CountChecks {
   private void markUncertain(String notice) {
     notices.add(notice);
     isUncertain = true;
+  }
+
+  /** The losses of the services whose spans the SLO counts. PromQL names those in its selectors. */
+  private List<DroppedSpans> droppedSpans(IndicatorChecks checks) {
+    Slo slo = objective.slo();
+    if (!slo.hasRatio()) {
+      return slo.getService().isEmpty()
+          ? List.of()
+          : queries.droppedSpans(slo.getService(), slo.getEnvironment(), start, end);
+    }
+    List<MetricSelector> ofSpans =
+        checks.selectors().stream().filter(one -> one.mayCountSpansOf("")).toList();
+    return ofSpans.stream()
+        .map(MetricSelector::environment)
+        .distinct()
+        .flatMap(environment -> queries.droppedSpans("", environment, start, end).stream())
+        .filter(lost -> ofSpans.stream().anyMatch(one -> one.mayCountSpansOf(lost.getService())))
+        .limit(DROPPING_SERVICES_MAX)
+        .toList();
   }
 
   /** Queues overflow in a spike, so all of the lost spans may have been bad events. */

@@ -159,9 +159,9 @@ final class EventQueries {
         .anyMatch(run -> query(promql, query, run).getSeriesCount() > 0);
   }
 
-  /** The spans that the SDKs of an SLO's service have lost in a range. */
-  List<DroppedSpans> droppedSpans(Slo slo, long start, long end) {
-    return new DroppedSpanReader(promql::query, call, slo.getService(), slo.getEnvironment())
+  /** As {@link DroppedSpanReader#read}. */
+  List<DroppedSpans> droppedSpans(String service, String environment, long start, long end) {
+    return new DroppedSpanReader(promql::query, call, service, environment)
         .read(start, end);
   }
 

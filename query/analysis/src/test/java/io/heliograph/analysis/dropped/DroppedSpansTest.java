@@ -1,5 +1,8 @@
 package io.heliograph.analysis.dropped;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.google.common.base.Splitter;
 import static io.heliograph.testkit.otlp.OtlpValues.attribute;
 import static io.heliograph.testkit.otlp.OtlpValues.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -205,6 +208,31 @@ class DroppedSpansTest {
             .setEnvironment(environment)
             .setTargetPercent(99);
     slo.getRequestsBuilder();
+    return status(slo);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          traces_spanmetrics_calls_total{service="cart"}; cart
+          traces_spanmetrics_calls_total{service=~"cart|ledger"}; ledger cart
+          traces_spanmetrics_calls_total{service="cart",deployment_environment_name="staging"}; ''
+          traces_service_graph_request_total{client="web",server="ledger"}; ledger
+          http_requests_total{service="cart"}; ''
+          """)
+  void promqlSlo_namesTheServicesWhoseSpansItCounts(String selector, String services) {
+    Slo.Builder slo = Slo.newBuilder().setTitle("ratio").setTargetPercent(99);
+    slo.getRatioBuilder().setGood(selector).setTotal(selector);
+
+    assertThat(status(slo).getNoticesList())
+        .filteredOn(notice -> notice.startsWith("The SDK of "))
+        .map(notice -> notice.substring(11, notice.indexOf(" lost")))
+        .isEqualTo(Splitter.on(' ').omitEmptyStrings().splitToList(services));
+  }
+
+  private static SloStatus status(Slo.Builder slo) {
     PreviewSloRequest.Builder request = PreviewSloRequest.newBuilder().setSlo(slo);
     request.getRangeBuilder().setEndUnixNano(minute(40));
     return fixture

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.slo.objective;
 
+import io.heliograph.base.tenant.ServiceId;
 import static io.heliograph.promql.syntax.LabelMatcher.METRIC_NAME;
 import static java.util.stream.Collectors.joining;
 
@@ -25,6 +26,10 @@ public record MetricSelector(String written, List<LabelMatcher> matchers) {
 
   private static final String BOUND = "le";
   private static final String SERVICE = "service";
+
+  /** The Collector's span metrics have {@code service_name}. */
+  private static final List<String> SERVICE_LABELS =
+      List.of(SERVICE, "service_name", "client", "server");
 
   /** The labels by which an overflow series can still be another service's. */
   private static final Set<String> OWNER_LABELS = Set.of("job", SERVICE);
@@ -148,19 +153,34 @@ public record MetricSelector(String written, List<LabelMatcher> matchers) {
   }
 
   /**
-   * Whether the selector may read span metrics of a service.
+   * Whether the selector may read span metrics or service graph metrics of a service.
    *
    * @param service empty if unknown
    */
   public boolean mayCountSpansOf(String service) {
+    List<String> named =
+        SERVICE_LABELS.stream().filter(label -> matchersOn(label).findAny().isPresent()).toList();
     return metric().orElse("traces_").startsWith("traces_")
         && (service.isEmpty()
-            || matchersOn(SERVICE).allMatch(matcher -> maySelect(matcher, service)));
+            || named.isEmpty()
+            || named.stream()
+                .anyMatch(label -> matchersOn(label).allMatch(one -> maySelect(one, service))));
   }
 
-  /** Omissions are counted by plain name. */
+  /** Either the matcher or the name may lack the namespace. */
   private static boolean maySelect(LabelMatcher matcher, String name) {
-    return matcher.condition().test(name) || matcher.value().endsWith("/" + name);
+    return matcher.condition().test(name)
+        || matcher.value().endsWith("/" + name)
+        || ServiceId.ofQualified(name).stream().map(ServiceId::name).anyMatch(matcher.condition());
+  }
+
+  /** The deployment environment that it selects; empty unless it names one. */
+  public String environment() {
+    return matchersOn(RequestSelection.ENVIRONMENT_LABEL)
+        .filter(matcher -> matcher.kind() == Kind.EQUAL)
+        .map(LabelMatcher::value)
+        .findFirst()
+        .orElse("");
   }
 
   /**
