@@ -120,7 +120,7 @@ public final class SloRecorder {
       long next = now + Math.clamp((now - last.first) / 2, 0, PAUSE_MAX.toMillis());
       one.setValue(new Visits(last.first, next, last.hasComparedAll));
       try {
-        boolean isDone = record(whole, one.getKey(), all.sharedBy(due.size()), last.hasComparedAll);
+        boolean isDone = record(whole, one.getKey(), all.sharedBy(due.size()), last.hasComparedAll, now);
         one.setValue(new Visits(last.first, isDone ? next : now, isDone));
       } catch (SearchBudgetExceededException e) {
         // It goes first in the next round, unless it had the whole budget in this one.
@@ -133,12 +133,14 @@ public final class SloRecorder {
     }
   }
 
-  /** Returns false if more is left to record at once. */
-  private boolean record(Call whole, Slo slo, SloSources sources, boolean hasComparedAll) {
+  /**
+   * @param now the start of the round. Later spans may be in the metrics, but not yet indexed
+   * @return false if more is left to record at once
+   */
+  private boolean record(Call whole, Slo slo, SloSources sources, boolean hasComparedAll, long now) {
     Objective objective = Objective.of(slo);
     Call call =
         new Call(whole.scope(), whole.budget(), true, new CallShards(CallShards.Policy.STRONG));
-    long now = sources.clock().millis();
     Duration period = SloSeries.period(slo);
     Duration reach = hasComparedAll ? Comparators.min(period, COMPARED) : period;
     long start = Math.clamp(sources.oldestSpan(call) - 1, now - reach.toMillis(), now);
@@ -154,7 +156,7 @@ public final class SloRecorder {
       long first = Math.floorDiv(start, SEARCH_STEP) * SEARCH_STEP;
       long last = Math.ceilDiv(now, SEARCH_STEP) * SEARCH_STEP;
       for (CountedSteps steps : EventQueries.runs(call, first, last, SEARCH_STEP)) {
-        isDone &= backfill(sources, queries, bucket, service, steps);
+        isDone &= backfill(sources, queries, bucket, service, steps, now);
       }
     }
     return isDone;
@@ -192,26 +194,25 @@ public final class SloRecorder {
         < ThresholdCounter.REQUESTS_MIN;
   }
 
-  /** Finds the requests without an outcome in long steps. Returns false if it left some. */
+  /** Finds the long steps whose backfill is missing or too high. Returns false if it left some. */
   private boolean backfill(
       SloSources sources,
       EventQueries queries,
       ThresholdBucket bucket,
       ServiceId service,
-      CountedSteps steps) {
-    double[] unread = ThresholdCounter.uncounted(queries, bucket, steps);
+      CountedSteps steps,
+      long now) {
+    double[] unread = errors(queries, bucket, steps, missed(queries, bucket, steps));
     if (Arrays.stream(unread).allMatch(one -> one < ThresholdCounter.REQUESTS_MIN)) {
       return true;
     }
-    double[] gone = queries.values(bucket.backfilled(UNKNOWN), steps);
-    Arrays.setAll(unread, i -> unread[i] - gone[i]);
     List<Events> requests = queries.count(bucket.requests().indicator(), steps);
     List<CountedSteps> runs = ThresholdCounter.runs(sources, steps, unread, requests);
     Call uncached = EventQueries.uncached(steps.call());
     for (CountedSteps run : runs) {
       long step = SpanSteps.STEP_NANOS / NANOS_PER_MILLI;
       for (CountedSteps fine :
-          EventQueries.runs(uncached, run.start(), run.end(), step).reversed()) {
+          EventQueries.runs(uncached, run.start(), Math.min(run.end(), now - now % step), step).reversed()) {
         writeBackfill(sources, queries, bucket, service, fine);
       }
     }
@@ -224,6 +225,22 @@ public final class SloRecorder {
     return scanned < sources.scannedRequestsMax() || !queries.warnings().isEmpty();
   }
 
+  /** The requests of the bucket whose outcome span metrics have not counted. */
+  private static double[] missed(EventQueries queries, ThresholdBucket bucket, CountedSteps steps) {
+    return queries.values(bucket.without(bucket.ingested(GOOD), bucket.ingested(BAD)), steps);
+  }
+
+  /**
+   * By how many requests the backfill of each step is wrong. It can also be too high: a server span
+   * stops being a request when the span of its proxy arrives.
+   */
+  private static double[] errors(
+      EventQueries queries, ThresholdBucket bucket, CountedSteps steps, double[] missed) {
+    double[] errors = queries.values(bucket.backfilled(), steps);
+    Arrays.setAll(errors, i -> Math.abs(Math.max(0, missed[i]) - errors[i]));
+    return errors;
+  }
+
   /** Writes the steps of span metrics, so that the counts add up in any range. */
   private void writeBackfill(
       SloSources sources,
@@ -231,8 +248,8 @@ public final class SloRecorder {
       ThresholdBucket bucket,
       ServiceId service,
       CountedSteps steps) {
-    double[] missed =
-        queries.values(bucket.without(bucket.ingested(GOOD), bucket.ingested(BAD)), steps);
+    double[] missed = missed(queries, bucket, steps);
+    double[] errors = errors(queries, bucket, steps, missed);
     double[] good = queries.values(bucket.ingested(GOOD), steps);
     double[] bad = queries.values(bucket.ingested(BAD), steps);
     List<Events> stored = ThresholdCounter.stored(sources, queries, bucket, steps);
@@ -240,10 +257,10 @@ public final class SloRecorder {
     for (int i = 0; i < steps.count(); i++) {
       Events found = ThresholdCounter.outcome(missed[i], stored.get(i), good[i], bad[i]);
       // After a warning, spans that were not found may be readable later.
-      if (missed[i] >= ThresholdCounter.REQUESTS_MIN
+      if (errors[i] >= ThresholdCounter.REQUESTS_MIN
           && (!found.isEmpty() || queries.warnings().isEmpty())) {
         counts.add(steps, i, found);
-        counts.add(steps, i, UNKNOWN, missed[i] - found.total());
+        counts.add(steps, i, UNKNOWN, Math.max(0, missed[i]) - found.total());
       }
     }
     counts.writeTo(sink, steps.call().tenant());

@@ -259,6 +259,25 @@ class SloRecorderTest {
   }
 
   @Test
+  void backfill_followsARequestThatTurnsOutToBeNested() {
+    Span.Builder outer = request(600);
+    Span.Builder inner = request(400).setTraceId(outer.getTraceId());
+    send(0, "shop", inner.setParentSpanId(outer.getSpanId()), request(280));
+    pass(Duration.ofMinutes(1));
+    save("slo", "fast", SLO);
+    assertThat(record()).isPositive();
+    assertCounts(shards.front(), SLO, 1, 2);
+
+    send(0, "shop", outer);
+    pass(Duration.ofMinutes(1));
+
+    assertThat(record()).isPositive();
+    assertThat(record()).isZero();
+    assertCounts(shards.front(), SLO, 1, 2);
+    assertCounts(expired, SLO, 1, 2);
+  }
+
+  @Test
   void intervals_outlastTheirSpans_andLateSpansCorrectThem() {
     String slo =
         """

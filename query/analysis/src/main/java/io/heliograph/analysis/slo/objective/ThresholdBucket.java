@@ -1,5 +1,7 @@
 package io.heliograph.analysis.slo.objective;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.syntax.Literals;
 import java.time.Duration;
@@ -76,6 +78,14 @@ public record ThresholdBucket(RequestSelection requests, LatencyThreshold thresh
                     id(),
                     outcome,
                     DurationFields.text(range)));
+  }
+
+  /** The requests that the backfill has written, with or without an outcome. */
+  public Indicator.Count backfilled() {
+    return range ->
+        Stream.of(GOOD, BAD, UNKNOWN)
+            .map(outcome -> backfilled(outcome).over(range))
+            .collect(Collectors.joining(" + "));
   }
 
   /** The sum of {@link #ingested} and {@link #backfilled}. */
