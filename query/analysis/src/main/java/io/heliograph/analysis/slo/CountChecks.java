@@ -1,6 +1,5 @@
 package io.heliograph.analysis.slo;
 
-import io.heliograph.api.v1.Slo;
 import io.heliograph.analysis.slo.objective.Indicator;
 import io.heliograph.analysis.slo.objective.IndicatorChecks;
 import io.heliograph.analysis.slo.objective.MetricSelector;
@@ -8,6 +7,7 @@ import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.analysis.slo.objective.Probe;
 import io.heliograph.api.v1.DroppedSpans;
 import io.heliograph.api.v1.MetricOmission;
+import io.heliograph.api.v1.Slo;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.syntax.GoNumbers;
 import java.time.Duration;

@@ -7,7 +7,6 @@ import io.heliograph.api.v1.DroppedSpans;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
-import io.heliograph.api.v1.Slo;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiWarnings;
@@ -161,8 +160,7 @@ final class EventQueries {
 
   /** As {@link DroppedSpanReader#read}. */
   List<DroppedSpans> droppedSpans(String service, String environment, long start, long end) {
-    return new DroppedSpanReader(promql::query, call, service, environment)
-        .read(start, end);
+    return new DroppedSpanReader(promql::query, call, service, environment).read(start, end);
   }
 
   /** The services that the queries can read. */

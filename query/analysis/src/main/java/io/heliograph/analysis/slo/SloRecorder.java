@@ -120,7 +120,8 @@ public final class SloRecorder {
       long next = now + Math.clamp((now - last.first) / 2, 0, PAUSE_MAX.toMillis());
       one.setValue(new Visits(last.first, next, last.hasComparedAll));
       try {
-        boolean isDone = record(whole, one.getKey(), all.sharedBy(due.size()), last.hasComparedAll, now);
+        boolean isDone =
+            record(whole, one.getKey(), all.sharedBy(due.size()), last.hasComparedAll, now);
         one.setValue(new Visits(last.first, isDone ? next : now, isDone));
       } catch (SearchBudgetExceededException e) {
         // It goes first in the next round, unless it had the whole budget in this one.
@@ -137,7 +138,8 @@ public final class SloRecorder {
    * @param now the start of the round. Later spans may be in the metrics, but not yet indexed
    * @return false if more is left to record at once
    */
-  private boolean record(Call whole, Slo slo, SloSources sources, boolean hasComparedAll, long now) {
+  private boolean record(
+      Call whole, Slo slo, SloSources sources, boolean hasComparedAll, long now) {
     Objective objective = Objective.of(slo);
     Call call =
         new Call(whole.scope(), whole.budget(), true, new CallShards(CallShards.Policy.STRONG));
@@ -212,7 +214,8 @@ public final class SloRecorder {
     for (CountedSteps run : runs) {
       long step = SpanSteps.STEP_NANOS / NANOS_PER_MILLI;
       for (CountedSteps fine :
-          EventQueries.runs(uncached, run.start(), Math.min(run.end(), now - now % step), step).reversed()) {
+          EventQueries.runs(uncached, run.start(), Math.min(run.end(), now - now % step), step)
+              .reversed()) {
         writeBackfill(sources, queries, bucket, service, fine);
       }
     }

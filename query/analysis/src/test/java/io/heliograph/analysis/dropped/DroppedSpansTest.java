@@ -1,13 +1,11 @@
 package io.heliograph.analysis.dropped;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.google.common.base.Splitter;
 import static io.heliograph.testkit.otlp.OtlpValues.attribute;
 import static io.heliograph.testkit.otlp.OtlpValues.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Splitter;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.api.v1.DroppedSpanServiceGrpc.DroppedSpanServiceBlockingStub;
 import io.heliograph.api.v1.DroppedSpans;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Processes that started hours ago export their counters each minute. Their losses are in minute

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
 import com.google.protobuf.Message;
 import io.heliograph.server.simulation.KnownTraffic.Emitted;
 import io.heliograph.server.simulation.KnownTraffic.Sender;
@@ -16,12 +17,16 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /** The exports of {@link KnownTraffic}, and the tick in which each arrives. Immutable. */
 final class Exports {
@@ -35,6 +40,7 @@ final class Exports {
   private final KnownTraffic traffic;
   private final Set<Hazard> hazards;
   private final SplittableRandom random;
+  private final Map<Emitted, Integer> firstTicks = new HashMap<>();
   private final ListMultimap<Integer, Message> arrivals = ArrayListMultimap.create();
 
   Exports(KnownTraffic traffic, Set<Hazard> hazards, SplittableRandom random) {
@@ -56,6 +62,12 @@ final class Exports {
 
   List<Message> arrivingIn(int tick) {
     return List.copyOf(arrivals.get(tick));
+  }
+
+  /** The tick's time at which the last of some items has arrived. */
+  Instant arrivalOf(Predicate<Emitted> isWanted) {
+    int tick = Collections.max(Maps.filterKeys(firstTicks, isWanted::test).values());
+    return traffic.start.plus(TICK.multipliedBy(tick));
   }
 
   /** Exports the items of one Collector. A late one is cut off before the outage. */
@@ -91,6 +103,7 @@ final class Exports {
     ExportTraceServiceRequest.Builder spans = ExportTraceServiceRequest.newBuilder();
     ExportLogsServiceRequest.Builder logs = ExportLogsServiceRequest.newBuilder();
     for (Emitted one : batch) {
+      firstTicks.merge(one, tick, Math::min);
       Resource.Builder resource =
           Resource.newBuilder()
               .addAttributes(attribute("service.name", text(one.sender().service)))

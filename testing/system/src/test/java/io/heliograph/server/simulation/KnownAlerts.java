@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.toCollection;
 import com.google.common.collect.Streams;
 import io.heliograph.alerting.delivery.TrackingReceiver;
 import io.heliograph.server.simulation.KnownTraffic.Requests;
+import io.heliograph.server.simulation.KnownTraffic.Sender;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 
 /**
@@ -26,6 +29,9 @@ final class KnownAlerts implements AutoCloseable {
 
   private static final double TARGET_PERCENT = 99;
   private static final List<String> OF_ONE_MINUTE = List.of("traceql-below", "logql-below");
+
+  /** The test awaits an evaluation each minute, and a rule can be pausing in the first. */
+  private static final Duration DELAY_MAX = Duration.ofMinutes(3);
 
   private final World world;
   private final String tenant;
@@ -100,7 +106,17 @@ final class KnownAlerts implements AutoCloseable {
         && countEvaluatedSince(truth.start) == ruleCount;
   }
 
-  void check(SoftAssertions softly) {
+  void check(Exports exports, SoftAssertions softly) {
+    Instant complete = exports.arrivalOf(truth::isOfOutage);
+    for (String language : List.of("promql", "traceql", "logql")) {
+      // The count needs the ledger's own items. A root's weight or a proxy's span may come later.
+      Instant crossedAt =
+          exports.arrivalOf(one ->
+              truth.isOfOutage(one)
+                  && one.sender() == Sender.LEDGER
+                  && (one.item() instanceof LogRecord) == language.equals("logql"));
+      checkTimes(language + "-below", crossedAt, complete.plus(DELAY_MAX), softly);
+    }
     softly.assertThat(notified()).as("%s: alerts that notified", tenant).isEqualTo(crossed);
     softly
         .assertThat(webhook.firing())
@@ -108,11 +124,36 @@ final class KnownAlerts implements AutoCloseable {
         .doesNotContainAnyElementsOf(OF_ONE_MINUTE);
   }
 
-  private Set<String> notified() {
+  private void checkTimes(String rule, Instant earliest, Instant latest, SoftAssertions softly) {
+    List<Firing> sent = firings().filter(one -> one.rule.equals(rule)).toList();
+    softly
+        .assertThat(sent)
+        .as("%s: notifications of %s, which is due at %s", tenant, rule, earliest)
+        .noneMatch(one -> one.sentAt.isBefore(earliest));
+    softly
+        .assertThat(sent.stream().map(Firing::startsAt).distinct())
+        .as("%s: the one start of %s, by %s", tenant, rule, latest)
+        .hasSize(1)
+        .noneMatch(latest::isBefore);
+  }
+
+  private record Firing(String rule, Instant startsAt, Instant sentAt) {}
+
+  private Stream<Firing> firings() {
     return webhook.requests().stream()
-        .flatMap(request -> Streams.stream(JSON.readTree(request.body()).path("alerts")))
-        .filter(alert -> alert.path("status").asString().equals("firing"))
-        .map(alert -> alert.at("/labels/alertname").asString())
+        .flatMap(request ->
+            Streams.stream(JSON.readTree(request.body()).path("alerts"))
+                .filter(alert -> alert.path("status").asString().equals("firing"))
+                .map(alert ->
+                    new Firing(
+                        alert.at("/labels/alertname").asString(),
+                        Instant.parse(alert.path("startsAt").asString()),
+                        Instant.ofEpochMilli(request.unixMillis()))));
+  }
+
+  private Set<String> notified() {
+    return firings()
+        .map(Firing::rule)
         // A skip of the clock can raise a built-in alert.
         .filter(name -> !name.startsWith("Heliograph"))
         .collect(toCollection(TreeSet::new));

@@ -13,6 +13,7 @@ import io.opentelemetry.proto.trace.v1.Status.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -83,6 +84,7 @@ final class KnownTraffic {
   private final Set<Hazard> hazards;
   private final SplittableRandom random;
   private final List<Requests> requests = new ArrayList<>();
+  private final Set<ByteString> failedTraces = new HashSet<>();
   private final List<Emitted> emitted = new ArrayList<>();
 
   /**
@@ -125,6 +127,14 @@ final class KnownTraffic {
     return OUTAGE_MINUTE;
   }
 
+  /** Whether an item belongs to a request that has failed in the outage. */
+  boolean isOfOutage(Emitted one) {
+    return switch (one.item) {
+      case Span span -> one.sender != Sender.JOB && failedTraces.contains(span.getTraceId());
+      default -> true;
+    };
+  }
+
   List<Emitted> emitted() {
     return List.copyOf(emitted);
   }
@@ -162,6 +172,7 @@ final class KnownTraffic {
         span(trace, (isProxied ? proxy : call).getSpanId(), "Post", SpanKind.SPAN_KIND_SERVER);
     stateWeight(kept.count, List.of(root, call, proxy, post));
     if (kept.failsInLedger()) {
+      failedTraces.add(trace);
       throwing(post, EXCEPTION);
       List.of(call, proxy).forEach(KnownTraffic::fail);
     }

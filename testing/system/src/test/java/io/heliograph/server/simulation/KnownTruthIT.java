@@ -108,7 +108,7 @@ class KnownTruthIT {
     softly.check(() -> awaitAlerts(world));
     for (Tenant tenant : tenants) {
       new KnownFigures(world.client(tenant.name), tenant.truth, softly).check();
-      tenant.alerts.check(softly);
+      tenant.alerts.check(tenant.exports, softly);
     }
     softly.assertAll();
   }

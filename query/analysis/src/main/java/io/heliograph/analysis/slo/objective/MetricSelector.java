@@ -1,11 +1,11 @@
 package io.heliograph.analysis.slo.objective;
 
-import io.heliograph.base.tenant.ServiceId;
 import static io.heliograph.promql.syntax.LabelMatcher.METRIC_NAME;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.LabelMatcher.Kind;

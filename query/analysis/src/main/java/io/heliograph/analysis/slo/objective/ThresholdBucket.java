@@ -1,11 +1,11 @@
 package io.heliograph.analysis.slo.objective;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.syntax.Literals;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The requests in the histogram bucket that a latency SLO's threshold divides. The histogram does
