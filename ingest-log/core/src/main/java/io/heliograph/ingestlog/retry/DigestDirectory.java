@@ -94,7 +94,7 @@ final class DigestDirectory {
     try {
       files().forEach(path -> expired.put(path, 0L));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot list files in directory: " + directory, e);
+      LOG.warn("cannot list {}; unused digests will be deleted after the next start", directory, e);
     }
     open.forEach(file -> expired.remove(file.path()));
   }
