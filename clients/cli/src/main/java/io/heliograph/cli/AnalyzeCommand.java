@@ -22,7 +22,9 @@ import picocli.CommandLine.Parameters;
     description = "Groups and aggregates spans or log records (default range: the last hour).")
 final class AnalyzeCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final GateOptions gate = new GateOptions();
 
   @Parameters(
@@ -55,7 +57,6 @@ final class AnalyzeCommand extends ServerCommand {
 
   AnalyzeCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override
@@ -68,7 +69,7 @@ final class AnalyzeCommand extends ServerCommand {
           Aggregation.run(
               client,
               query,
-              range.boundedRange(Aggregation.DEFAULT_RANGE),
+              range.boundedRange(DEFAULT_RANGE),
               step,
               isExact || gate.isGiven(),
               refines

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists the attributes of spans or log records, or the values of one.")
 final class AttributesCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
@@ -49,7 +49,6 @@ final class AttributesCommand extends ServerCommand {
 
   AttributesCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

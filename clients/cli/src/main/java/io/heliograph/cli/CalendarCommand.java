@@ -21,11 +21,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph calendar [ACTION VALUE]}. */
 @Command(
@@ -47,7 +45,6 @@ final class CalendarCommand extends ServerCommand {
     }
   }
 
-  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
 
   @Parameters(
@@ -156,6 +153,6 @@ final class CalendarCommand extends ServerCommand {
   }
 
   private ParameterException usageError(String message) {
-    return new ParameterException(command.commandLine(), message);
+    return rejection(message);
   }
 }

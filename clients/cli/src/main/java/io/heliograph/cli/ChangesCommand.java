@@ -33,7 +33,7 @@ final class ChangesCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofMinutes(15);
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
@@ -71,7 +71,6 @@ final class ChangesCommand extends ServerCommand {
 
   ChangesCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

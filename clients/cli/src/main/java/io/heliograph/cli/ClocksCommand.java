@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     description = "Bounds the clock offsets of hosts that call each other (default: last 15m).")
 final class ClocksCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "HOST", description = "only this host")
@@ -41,7 +41,6 @@ final class ClocksCommand extends ServerCommand {
 
   ClocksCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Compares the calls of a trace with those of another trace, or of similar traces.")
 final class CompareCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
 
   @Parameters(index = "0", paramLabel = "ID", description = "trace ID")
   private String traceId = "";
@@ -53,7 +53,6 @@ final class CompareCommand extends ServerCommand {
 
   CompareCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

@@ -32,7 +32,7 @@ final class CorrelateCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
 
   @Parameters(
       paramLabel = "WHAT",
@@ -44,7 +44,6 @@ final class CorrelateCommand extends ServerCommand {
 
   CorrelateCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

@@ -33,7 +33,7 @@ final class DependenciesCommand extends ServerCommand {
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
   private static final int DEFAULT_STATEMENTS = 20;
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
@@ -60,7 +60,6 @@ final class DependenciesCommand extends ServerCommand {
 
   DependenciesCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

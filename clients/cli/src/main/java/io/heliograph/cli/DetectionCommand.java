@@ -17,10 +17,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph detection [ACTION] [SETTINGS]}. */
 @Command(
@@ -49,7 +46,6 @@ final class DetectionCommand extends ServerCommand {
     }
   }
 
-  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
   @Mixin final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
@@ -81,8 +77,7 @@ final class DetectionCommand extends ServerCommand {
   @Override
   public Integer call() {
     if ((change == Change.TRY) == settings.isEmpty()) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw rejection(
           settings.isEmpty()
               ? "'try' requires settings, such as alone=5"
               : "unexpected settings '" + settings + "': only 'try' takes settings");

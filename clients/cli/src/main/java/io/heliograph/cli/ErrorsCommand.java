@@ -36,11 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph errors [ID]}. */
 @Command(
@@ -94,8 +91,7 @@ final class ErrorsCommand extends ServerCommand {
     }
   }
 
-  @Spec private CommandSpec command = CommandSpec.create();
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
@@ -181,7 +177,6 @@ final class ErrorsCommand extends ServerCommand {
 
   ErrorsCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override
@@ -222,7 +217,7 @@ final class ErrorsCommand extends ServerCommand {
 
   private void require(boolean isValid, String message) {
     if (!isValid) {
-      throw new ParameterException(command.commandLine(), message);
+      throw rejection(message);
     }
   }
 

@@ -15,11 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph explain QUERY}. */
 @Command(
@@ -30,9 +27,7 @@ final class ExplainCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
@@ -60,7 +55,6 @@ final class ExplainCommand extends ServerCommand {
 
   ExplainCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override
@@ -69,8 +63,7 @@ final class ExplainCommand extends ServerCommand {
         Selections.explain(query, baseline, range.boundedRange(DEFAULT_RANGE)).setLimit(limit);
     if (likeOperations) {
       if (!request.getSpans().hasBaseline()) {
-        throw new ParameterException(
-            spec.commandLine(), "--like-operations needs a TraceQL query and --against");
+        throw rejection("--like-operations needs a TraceQL query and --against");
       }
       request.getSpansBuilder().setLikeOperations(true);
     }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists hosts or pods with their usage at the end of the range, or shows one.")
 final class HostsCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
@@ -61,7 +61,6 @@ final class HostsCommand extends ServerCommand {
 
   HostsCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

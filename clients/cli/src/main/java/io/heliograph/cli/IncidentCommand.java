@@ -30,11 +30,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph incident ID}. */
 @Command(
@@ -42,7 +39,6 @@ import picocli.CommandLine.Spec;
     abbreviateSynopsis = true,
     description = "Shows an incident with its timeline, after any changes, or exports it.")
 final class IncidentCommand extends ServerCommand {
-  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
 
   @Parameters(paramLabel = "ID", description = "the incident, or one of its alerts")
@@ -103,12 +99,11 @@ final class IncidentCommand extends ServerCommand {
   @Override
   public Integer call() {
     if (service == null && !operation.isEmpty()) {
-      throw new ParameterException(command.commandLine(), "--operation requires --detach");
+      throw rejection("--operation requires --detach");
     }
     if (Booleans.countTrue(resolves, reopens, survivor != null, service != null, alert != null)
         > 1) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw rejection(
           "give only one of --resolve, --reopen, --merge-into, --detach and --detach-alert");
     }
     try (HeliographClient client = server.connect(author.name())) {

@@ -25,11 +25,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph incidents [ID]}. */
 @Command(
@@ -59,8 +56,7 @@ final class IncidentsCommand extends ServerCommand {
     }
   }
 
-  @Spec private CommandSpec command = CommandSpec.create();
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final Author author = new Author();
   @Mixin private final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
@@ -105,23 +101,21 @@ final class IncidentsCommand extends ServerCommand {
 
   IncidentsCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override
   public Integer call() {
     if (id.isEmpty() && (label != null || !reason.isEmpty())) {
-      throw new ParameterException(command.commandLine(), "--label requires an incident ID");
+      throw rejection("--label requires an incident ID");
     }
     if (cause != null && (id.isEmpty() || label != null)) {
-      throw new ParameterException(
-          command.commandLine(), "--cause requires an incident ID, and no --label");
+      throw rejection("--cause requires an incident ID, and no --label");
     }
     if (acknowledge != null && id.isEmpty()) {
-      throw new ParameterException(command.commandLine(), "--acknowledge requires an incident ID");
+      throw rejection("--acknowledge requires an incident ID");
     }
     if (label == null && !reason.isEmpty()) {
-      throw new ParameterException(command.commandLine(), "--reason requires --label");
+      throw rejection("--reason requires --label");
     }
     try (HeliographClient client = server.connect(author.name())) {
       if (id.isEmpty()) {

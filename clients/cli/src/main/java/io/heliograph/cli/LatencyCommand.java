@@ -29,7 +29,7 @@ final class LatencyCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
 
   @Parameters(
       index = "0",
@@ -73,7 +73,6 @@ final class LatencyCommand extends ServerCommand {
 
   LatencyCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

@@ -49,7 +49,7 @@ final class MetricsCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final GateOptions gate = new GateOptions();
 
   @Parameters(
@@ -85,8 +85,6 @@ final class MetricsCommand extends ServerCommand {
 
   MetricsCommand(Environment environment) {
     super(environment, OutputOptions.ofTelemetry(environment));
-
-    this.range = new RangeOptions(environment);
   }
 
   @Override

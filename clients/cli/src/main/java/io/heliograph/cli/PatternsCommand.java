@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "patterns", description = "Lists log message patterns, most frequent first.")
 final class PatternsCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
@@ -35,7 +35,6 @@ final class PatternsCommand extends ServerCommand {
 
   PatternsCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

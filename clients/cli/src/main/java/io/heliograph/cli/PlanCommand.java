@@ -35,7 +35,7 @@ final class PlanCommand extends ServerCommand {
     }
   }
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
 
   @Parameters(
       index = "0",
@@ -51,7 +51,6 @@ final class PlanCommand extends ServerCommand {
 
   PlanCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

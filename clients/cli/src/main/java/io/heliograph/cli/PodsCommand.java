@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     description = "Shows a service's Kubernetes pods at the end of the range, and their events.")
 final class PodsCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
 
   @Parameters(paramLabel = "SERVICE", description = "a service, or a workload without telemetry")
@@ -32,7 +32,6 @@ final class PodsCommand extends ServerCommand {
 
   PodsCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

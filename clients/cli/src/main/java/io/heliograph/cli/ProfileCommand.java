@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 final class ProfileCommand extends ServerCommand {
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin private final LimitOption limit = new LimitOption(output);
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -106,7 +106,6 @@ final class ProfileCommand extends ServerCommand {
 
   ProfileCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override
@@ -122,8 +121,7 @@ final class ProfileCommand extends ServerCommand {
 
   private GetProfileRequest request() {
     if (file != null && (service.isEmpty() || !versus.isEmpty() || against.isPositive())) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw rejection(
           "--pprof needs a service, and cannot write a comparison; use pprof's -diff_base with two files");
     }
     ProfileSelection.Builder selection =

@@ -37,11 +37,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph services [NAME]}. */
 @Command(
@@ -59,8 +56,7 @@ final class ServicesCommand extends ServerCommand {
           "auto",
           Treatment.TREATMENT_UNSPECIFIED);
 
-  @Spec private CommandSpec command = CommandSpec.create();
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
@@ -92,7 +88,6 @@ final class ServicesCommand extends ServerCommand {
 
   ServicesCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override
@@ -112,8 +107,7 @@ final class ServicesCommand extends ServerCommand {
 
   private int correct(HeliographClient client) {
     if (service == null || (accepts && treated != null)) {
-      throw new ParameterException(
-          command.commandLine(), "give a service, and either --accept or --treat");
+      throw rejection("give a service, and either --accept or --treat");
     }
     StateCorrection.Builder correction =
         StateCorrection.newBuilder().setService(service).setEnvironment(deployment);
@@ -121,9 +115,7 @@ final class ServicesCommand extends ServerCommand {
       int equals = treated.lastIndexOf('=');
       Treatment treatment = TREATMENTS.get(treated.substring(equals + 1));
       if (equals <= 0 || treatment == null) {
-        throw new ParameterException(
-            command.commandLine(),
-            "--treat: expected OPERATION=work, OPERATION=ignored or OPERATION=auto");
+        throw rejection("--treat: expected OPERATION=work, OPERATION=ignored or OPERATION=auto");
       }
       correction.setOperation(treated.substring(0, equals)).setTreatment(treatment);
     }

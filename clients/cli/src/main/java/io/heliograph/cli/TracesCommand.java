@@ -27,7 +27,7 @@ final class TracesCommand extends ServerCommand {
 
   private static final int MAX_PAGE_SIZE = 1_000;
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
@@ -54,7 +54,6 @@ final class TracesCommand extends ServerCommand {
 
   TracesCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         "Shows disk usage by service, operation, log pattern and metric, and the projected size.")
 final class UsageCommand extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
 
   @Option(
       names = "--limit",
@@ -36,7 +36,6 @@ final class UsageCommand extends ServerCommand {
 
   UsageCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   @Override

@@ -23,8 +23,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A silence as the command line and MCP create it. Immutable. */
-public record NewSilence(AlertSilence content) {
+/** A silence, from the options of its command. Immutable. */
+record NewSilence(AlertSilence content) {
   private static final Pattern MATCHER = Pattern.compile("(?s)([^=!~]+)(=~|!~|!=|=)(\"?)(.*)\\3");
 
   private static final Map<String, Comparison> COMPARISONS =

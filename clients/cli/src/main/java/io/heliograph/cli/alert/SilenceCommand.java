@@ -16,11 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph silence MATCHER... --for DURATION}. */
 @Command(
@@ -30,7 +27,6 @@ import picocli.CommandLine.Spec;
 public final class SilenceCommand extends ServerCommand {
   private final InstantSource clock;
 
-  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
 
   @Parameters(
@@ -76,7 +72,7 @@ public final class SilenceCommand extends ServerCommand {
     try {
       silence = NewSilence.of(matchers, start, end, reason, team, clock.instant());
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(command.commandLine(), e.getMessage());
+      throw rejection(String.valueOf(e.getMessage()));
     }
     try (HeliographClient client = server.connect(author.name())) {
       PreviewSilenceResponse preview = silence.preview(client);
@@ -98,7 +94,7 @@ public final class SilenceCommand extends ServerCommand {
 
   private int expire() {
     if (!matchers.isEmpty() || isDryRun) {
-      throw new ParameterException(command.commandLine(), "--expire takes no matcher or --dry-run");
+      throw rejection("--expire takes no matcher or --dry-run");
     }
     DocumentKey key = NewSilence.key(expired);
     try (HeliographClient client = server.connectStrongly(author.name())) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** A command that shows a deletion's preview, and runs the deletion once the user confirms it. */
 abstract class ConfirmedDeletion extends ServerCommand {
 
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
 
   @Option(names = "--dry-run", description = "only show what would be deleted")
   private boolean isDryRun;
@@ -37,7 +37,6 @@ abstract class ConfirmedDeletion extends ServerCommand {
    */
   ConfirmedDeletion(Environment environment, String noun) {
     super(environment);
-    this.range = new RangeOptions(environment);
     this.prompt = environment.prompt();
     this.noun = noun;
   }

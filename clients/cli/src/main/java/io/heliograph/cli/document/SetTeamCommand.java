@@ -21,16 +21,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph teams set NAME}. */
 @Command(name = "set", description = "Creates or changes a team, and prints who loses access.")
 final class SetTeamCommand extends ServerCommand {
-  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
 
   @Parameters(paramLabel = "NAME", description = "name of the team")
@@ -141,9 +137,7 @@ final class SetTeamCommand extends ServerCommand {
   /** A misspelled name would leave the access in place. */
   private void remove(String option, List<String> removed, Set<String> present) {
     if (!present.containsAll(withoutEmpty(removed))) {
-      throw new ParameterException(
-          command.commandLine(),
-          "%s: %s (expected: some of %s)".formatted(option, removed, present));
+      throw rejection("%s: %s (expected: some of %s)".formatted(option, removed, present));
     }
     withoutEmpty(removed).forEach(present::remove);
   }

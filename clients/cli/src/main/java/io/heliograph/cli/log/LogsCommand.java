@@ -15,11 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph logs QUERY}. */
 @Command(name = "logs", description = "Finds log records, newest first, or follows them.")
@@ -27,8 +24,7 @@ public final class LogsCommand extends ServerCommand {
 
   private static final int DEFAULT_LIMIT = 100;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
@@ -70,18 +66,15 @@ public final class LogsCommand extends ServerCommand {
 
   public LogsCommand(Environment environment) {
     super(environment, OutputOptions.ofTelemetry(environment));
-
-    this.range = new RangeOptions(environment);
   }
 
   @Override
   public Integer call() throws InterruptedException {
     if (!isFollowing && failover.length > 0) {
-      throw new ParameterException(spec.commandLine(), "--failover requires --follow");
+      throw rejection("--failover requires --follow");
     }
     if (isFollowing && (range.isGiven() || isOldestFirst)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw rejection(
           "--follow starts now and cannot be combined with --since, --until or --oldest");
     }
     String text = String.join(" ", query);

@@ -9,6 +9,8 @@ import picocli.CommandLine.ParameterException;
 /** A command that queries a server, prints the result and returns an {@link ExitStatus}. */
 public abstract class ServerCommand implements Callable<Integer> {
 
+  protected final Environment environment;
+
   @Mixin protected final ServerOptions server;
   @Mixin protected final OutputOptions output;
 
@@ -17,6 +19,7 @@ public abstract class ServerCommand implements Callable<Integer> {
   }
 
   protected ServerCommand(Environment environment, OutputOptions output) {
+    this.environment = environment;
     this.server = new ServerOptions(environment);
     this.output = output;
   }

@@ -45,9 +45,6 @@ public record Aggregation(
     QueryStatistics statistics,
     Message response) {
 
-  /** The default time range of the command and the tool. */
-  public static final Duration DEFAULT_RANGE = Duration.ofHours(1);
-
   /** Stands for the value of a field that a group lacks. */
   public static final String MISSING = "(none)";
 

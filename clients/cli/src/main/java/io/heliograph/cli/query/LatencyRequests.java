@@ -5,7 +5,7 @@ import io.heliograph.syntax.Literals;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** The short forms that the command and the tool for latency accept. */
+/** The short forms that the command for latency accepts. */
 public final class LatencyRequests {
 
   private static final Pattern POINT = Pattern.compile("\\s*(start|end|event|first|last)\\s*\\(");

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The short forms that the command and the tool for profiles accept. */
+/** The short forms that the command for profiles accepts. */
 public final class ProfileRequests {
   private ProfileRequests() {}
 

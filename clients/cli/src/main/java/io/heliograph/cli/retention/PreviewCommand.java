@@ -14,7 +14,6 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -70,8 +69,7 @@ final class PreviewCommand extends ServerCommand {
   private PreviewRetentionRequest request() {
     if (sampleRate == 0
         && command.commandLine().getParseResult().hasMatchedOption("--sample-rate")) {
-      throw new ParameterException(
-          command.commandLine(), "--sample-rate: 0 (expected: above 0 and at most 1)");
+      throw rejection("--sample-rate: 0 (expected: above 0 and at most 1)");
     }
     RetentionRule rule =
         RetentionRule.newBuilder()
@@ -82,7 +80,7 @@ final class PreviewCommand extends ServerCommand {
             .build();
     boolean hasRule = !rule.equals(RetentionRule.getDefaultInstance());
     if (isDeletion && (hasRule || name.isEmpty())) {
-      throw new ParameterException(command.commandLine(), "--delete takes only a rule's name");
+      throw rejection("--delete takes only a rule's name");
     }
     if (!hasRule && !isDeletion && name.isEmpty()) {
       return PreviewRetentionRequest.getDefaultInstance();

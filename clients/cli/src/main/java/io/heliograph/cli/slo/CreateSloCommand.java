@@ -21,11 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph slos create NAME}. */
 @Command(
@@ -34,7 +31,6 @@ import picocli.CommandLine.Spec;
         "Creates an SLO for a service's requests, for an interval, or from two PromQL expressions.")
 final class CreateSloCommand extends ServerCommand {
 
-  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
 
   @Parameters(paramLabel = "NAME", description = "name of the SLO, such as checkout-latency")
@@ -69,7 +65,7 @@ final class CreateSloCommand extends ServerCommand {
   private String kind = "";
 
   @Option(names = "--environment", paramLabel = "NAME", description = "environment (default: all)")
-  private String environment = "";
+  private String deployment = "";
 
   @Option(
       names = "--latency",
@@ -147,7 +143,7 @@ final class CreateSloCommand extends ServerCommand {
         Slo.newBuilder()
             .setTitle(title.isEmpty() ? name : title)
             .setService(service)
-            .setEnvironment(environment)
+            .setEnvironment(deployment)
             .setTargetPercent(targetPercent)
             .setWindow(
                 SloWindow.newBuilder()
@@ -170,8 +166,7 @@ final class CreateSloCommand extends ServerCommand {
       return slo.setRequests(requests).build();
     }
     if (good.isEmpty() == bad.isEmpty() || !requests.equals(SloRequests.getDefaultInstance())) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw rejection(
           "--total requires either --good or --bad, and excludes --operation, --kind and --latency");
     }
     SloRatio.Builder ratio = SloRatio.newBuilder().setTotal(total);
@@ -183,8 +178,7 @@ final class CreateSloCommand extends ServerCommand {
         || toPoint.isEmpty()
         || latency.isZero()
         || !(good + bad + total + operation + kind).isEmpty()) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw rejection(
           "an interval requires --from-point, --to-point and --latency, and excludes --operation, --kind, --good, --bad and --total");
     }
     return SloInterval.newBuilder()

@@ -23,11 +23,8 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph slos [NAME]}. */
 @Command(
@@ -35,8 +32,7 @@ import picocli.CommandLine.Spec;
     description = "Lists service level objectives (SLOs), or shows the error budget of one.")
 public final class SlosCommand extends ServerCommand {
 
-  @Spec private CommandSpec command = CommandSpec.create();
-  @Mixin private final RangeOptions range;
+  @Mixin private final RangeOptions range = new RangeOptions(environment);
   @Mixin final LimitOption limit = new LimitOption(output);
   @Mixin final FilterOptions filter = new FilterOptions(server);
 
@@ -59,11 +55,10 @@ public final class SlosCommand extends ServerCommand {
       names = "--environment",
       paramLabel = "NAME",
       description = "only SLOs of this environment, and those without one")
-  private String environment = "";
+  private String deployment = "";
 
   public SlosCommand(Environment environment) {
     super(environment);
-    this.range = new RangeOptions(environment);
   }
 
   /** Creates the command with its subcommands. */
@@ -76,7 +71,7 @@ public final class SlosCommand extends ServerCommand {
   @Override
   public Integer call() {
     if (isExplained && name.isEmpty()) {
-      throw new ParameterException(command.commandLine(), "--explain requires the name of an SLO");
+      throw rejection("--explain requires the name of an SLO");
     }
     try (HeliographClient client = server.connect()) {
       return name.isEmpty() ? list(client) : show(client);
@@ -91,7 +86,7 @@ public final class SlosCommand extends ServerCommand {
                 ListSlosRequest.newBuilder()
                     .setEndUnixNano(range.range().getEndUnixNano())
                     .setService(service)
-                    .setEnvironment(environment)
+                    .setEnvironment(deployment)
                     .build());
     output.print(found.getSlosList(), page -> SloView.list(found.getSlosList(), page));
     output.link(Link.to("slos"));

@@ -18,11 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heliograph tokens create NAME}. */
 @Command(name = "create", description = "Creates a token and prints its secret once.")
@@ -32,8 +29,6 @@ final class CreateCommand extends ServerCommand {
   private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);
 
   private final InstantSource clock;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "NAME", description = "name of the token's user or application")
   private String name = "";
@@ -108,15 +103,14 @@ final class CreateCommand extends ServerCommand {
   private Grant grant() {
     Grant.Builder grant = Grant.newBuilder().addAllRights(rights).addAllTenants(tenants);
     if (isForAllTenants && !tenants.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "--tenants and --all-tenants are mutually exclusive");
+      throw rejection("--tenants and --all-tenants are mutually exclusive");
     }
     if (!isForAllTenants && tenants.isEmpty()) {
       grant.addTenants(server.tenant().orElse("default"));
     }
     if (!teams.isEmpty()) {
       if (grant.getTenantsCount() != 1) {
-        throw new ParameterException(spec.commandLine(), "--teams needs exactly one tenant");
+        throw rejection("--teams needs exactly one tenant");
       }
       grant.addAllTeams(teams).setTeamTenant(grant.getTenants(0)).clearTenants();
     }
@@ -128,8 +122,7 @@ final class CreateCommand extends ServerCommand {
       return 0;
     }
     if (lifetime.compareTo(MAX_LIFETIME) > 0) {
-      throw new ParameterException(
-          spec.commandLine(), "--for: too long (expected: at most " + MAX_LIFETIME.toDays() + "d)");
+      throw rejection("--for: too long (expected: at most " + MAX_LIFETIME.toDays() + "d)");
     }
     return TimeParser.unixNanos(clock.instant().plus(lifetime));
   }
