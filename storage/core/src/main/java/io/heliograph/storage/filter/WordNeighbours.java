@@ -58,7 +58,9 @@ final class WordNeighbours {
   /** An escape begins with a separator, so it cannot change where a word ends. */
   private TemplateMatch after(byte[] text, int end, int to) {
     TemplateMatch ends = end == to ? ALL : separates(text[end], text[end - 1]);
-    if (isPrefix && mayBeInUuid) {
+    // A UUID must end before ASCII, but a combining mark can turn = into a sign beyond it.
+    if (mayBeInUuid
+        && (isPrefix || (end + 1 < to && !VisibleText.isVisibleAscii(text, end + 1, end + 2)))) {
       return SOME;
     }
     return isPrefix && ends == NONE ? ALL : ends;

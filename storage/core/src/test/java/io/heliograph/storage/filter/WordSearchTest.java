@@ -140,6 +140,12 @@ class WordSearchTest {
   }
 
   @Test
+  void uuid_before_a_composed_sign_is_five_words() {
+    String uuid = "abcdef12-face-face-face-0123456789ab";
+    assertThat(found(uuid, List.of(uuid + "=\u0338", uuid + "=1")).toArray()).containsExactly(1);
+  }
+
+  @Test
   void alternative_ids_read_their_column_once() {
     Field id = Field.intrinsic("id");
     List<Filter> ids =
