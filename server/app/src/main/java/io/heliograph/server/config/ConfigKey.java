@@ -294,7 +294,7 @@ public enum ConfigKey {
       "metrics.max-total-series",
       Kind.COUNT,
       "auto",
-      "Cardinality limit across all tenants; auto is about one series per 2 KiB of heap"),
+      "Cardinality limit across all tenants; auto is about one series per 3 KiB of heap"),
   METRICS_SPAN_METRICS(
       "metrics.span-metrics",
       Kind.SWITCH,
