@@ -14,6 +14,8 @@ import io.heliograph.server.simulation.DataOperations.UseTenant;
 import io.heliograph.server.simulation.IncidentOperations.WorkOnIncident;
 import io.heliograph.server.simulation.JobOperations.DeleteJob;
 import io.heliograph.server.simulation.JobOperations.RunJob;
+import io.heliograph.server.simulation.LateOperations.BackfillSlo;
+import io.heliograph.server.simulation.LateOperations.PointArrivesLate;
 import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RemovalOperations.DeleteElsewhere;
@@ -79,6 +81,12 @@ final class Generator {
       operations.add(
           generator.random.nextInt(2, STEPS),
           new ReceiversFail(generator.random.nextInt(4), generator.percent(50)));
+    }
+    // These wait for evaluations in real time.
+    if (generator.percent(15)) {
+      operations.add(
+          generator.random.nextInt(2, STEPS),
+          generator.oneOf(new PointArrivesLate(), new BackfillSlo()));
     }
     return operations;
   }
