@@ -597,7 +597,7 @@ class SpanMetricsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3})
-  void samplingVariance_reachesOnlyDetection_alsoFromALateRoot(int steps) {
+  void samplingSums_reachOnlyDetection_alsoFromALateRoot(int steps) {
     Span.SpanKind server = Span.SpanKind.SPAN_KIND_SERVER;
     send("cart", part(server, 2, 1, start));
     passSteps(steps);
@@ -605,19 +605,19 @@ class SpanMetricsTest {
     restart();
     passSteps(5);
 
-    assertThat(scored("_sampling_variance").values()).containsExactly(2 * 10 * 9L);
-    assertThat(points()).noneMatch(point -> point.contains("variance"));
+    assertThat(scored("_omitted").values()).containsExactly(2 * 9L);
+    assertThat(points()).noneMatch(point -> point.contains("omi"));
   }
 
   @Test
-  void samplingVariance_behindATailSampler_followsTheMeanProbability() {
+  void samplingSums_behindATailSampler_haveOnlyTheSampledSpans() {
     send(Spans.failed(Spans.span("a", start, MILLI)));
     restart();
     send(Spans.span("a", start, MILLI).setTraceState("ot=th:f"));
     passSteps(5);
 
-    // The mean of 1 and 1/16 is that of the weight 32/17, and 17 * (32/17 - 1) is 15.
-    assertThat(scored("_sampling_variance")).isEqualTo(Map.of(10L, 15L));
+    assertThat(scored("_omitted")).isEqualTo(Map.of(10L, 15L));
+    assertThat(scored("_omission_chances")).isEqualTo(Map.of(10L, 1L));
   }
 
   @Test

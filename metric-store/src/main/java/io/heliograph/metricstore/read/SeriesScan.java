@@ -301,7 +301,7 @@ public final class SeriesScan implements AutoCloseable {
   /**
    * Makes later selections, readers and copiers return span metrics that do not depend on the time
    * of the read. Points are as they were when their steps closed, and further series have steadily
-   * late spans in the step of their arrival, and the variance of sampled counts. No other read sees
+   * late spans in the step of their arrival, and the sums of sampling weights. No other read sees
    * those series.
    */
   public void readForDetection() {

@@ -5,6 +5,7 @@ import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.wire.trace.MessageBatch;
 import java.util.Arrays;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The spans of one operation in one step, by status. Confined to one thread. */
@@ -40,10 +41,9 @@ final class OperationSums {
    * @param isInherited whether the span was counted before, and has the weight that it lacked then
    */
   void add(CountedSpan span, boolean isInherited, LatencyThresholds thresholds) {
-    if (isInherited) {
-      sampling().inherit(span.weight());
-    } else if (sampling != null || span.weight() > 1) {
-      sampling().add(span.weight());
+    double others = isInherited ? span.weight() : span.weight() - 1;
+    if (others > 0) {
+      sampled().add(others);
     }
     int status = status(span.statusCode());
     int size = span.batchSize();
@@ -55,14 +55,9 @@ final class OperationSums {
     batched[status] += span.weight() * (size - 1);
   }
 
-  private SamplingSums sampling() {
+  private SamplingSums sampled() {
     if (sampling == null) {
-      double spans = 0;
-      for (int status = 0; status < STATUSES; status++) {
-        DurationSums sums = byStatus[status];
-        spans += sums == null ? 0 : sums.count() - batched[status];
-      }
-      sampling = new SamplingSums(Math.max(0, spans));
+      sampling = new SamplingSums();
     }
     return sampling;
   }
@@ -97,8 +92,8 @@ final class OperationSums {
    * @param sign -1 retracts the other sums
    */
   void include(OperationSums other, int sign) {
-    if (sign > 0 && (sampling != null || other.sampling != null)) {
-      sampling().include(other.sampling());
+    if (other.sampling != null) {
+      sampled().include(other.sampling, sign);
     }
     for (int status = 0; status < STATUSES; status++) {
       batched[status] += sign * other.batched[status];
@@ -128,9 +123,9 @@ final class OperationSums {
     return batched[status];
   }
 
-  /** See {@link SamplingSums}. */
-  double samplingVariance() {
-    return sampling == null ? 0 : sampling.variance();
+  /** One of the {@link SamplingSums}. */
+  double sampling(ToDoubleFunction<SamplingSums> sum) {
+    return sampling == null ? 0 : sum.applyAsDouble(sampling);
   }
 
   /** Sum of the natural logarithms of the durations in milliseconds. */
@@ -177,7 +172,9 @@ final class OperationSums {
       }
     }
     sums.exponential.decode(in);
-    sums.sampling = hasSampling ? SamplingSums.decode(in) : null;
+    if (hasSampling) {
+      sums.sampled().decode(in);
+    }
     return sums;
   }
 }

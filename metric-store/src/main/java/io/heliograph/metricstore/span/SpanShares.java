@@ -36,9 +36,9 @@ public final class SpanShares {
       Filter.equal(Field.intrinsic("scope_name"), Value.of(SpanMetricsScope.NAME));
 
   /**
-   * The scope version of the series that only anomaly detection reads, because their values depend
-   * on the shard: the sums of {@link DelayedStep}, and {@link SamplingSums}. They have the labels
-   * of the other series, so a deletion of a name removes both.
+   * The scope version of the series that only anomaly detection reads: the sums of {@link
+   * DelayedStep}, which depend on the shard, and {@link SamplingSums}. They have the labels of the
+   * other series, so a deletion of a name removes both.
    */
   static final String DETECTION_VERSION = "detection";
 

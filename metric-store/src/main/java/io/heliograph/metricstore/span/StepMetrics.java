@@ -5,6 +5,7 @@ import io.heliograph.wire.WireWriter;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -41,13 +42,18 @@ final class StepMetrics {
     if (timing != Timing.LATE && sampledOperations().findAny().isPresent()) {
       // Both timings write to the same scope, and one series cannot have two points in a step.
       points = new PointWriter(out, step, Timing.DELAYED, requests);
+      String prefix =
+          timing == Timing.DELAYED ? "traces_spanmetrics_delayed_" : "traces_spanmetrics_";
       points.sum(
-          timing == Timing.DELAYED
-              ? "traces_spanmetrics_delayed_sampling_variance"
-              : "traces_spanmetrics_sampling_variance",
-          "Variance that sampling adds to the calls",
+          prefix + "omitted",
+          "Spans that sampling has omitted",
           true,
-          this::samplingVariances);
+          () -> sampling(SamplingSums::omitted));
+      points.sum(
+          prefix + "omission_chances",
+          "Sum of the probabilities that sampling omits a span",
+          true,
+          () -> sampling(SamplingSums::omissionChances));
       points.endRequest();
     }
   }
@@ -55,14 +61,14 @@ final class StepMetrics {
   private IntStream sampledOperations() {
     KeyedSums<OperationSums> operations = step.operations();
     return IntStream.range(0, operations.size())
-        .filter(operation -> operations.at(operation).samplingVariance() > 0);
+        .filter(operation -> operations.at(operation).sampling(SamplingSums::omitted) > 0);
   }
 
-  private void samplingVariances() {
+  private void sampling(ToDoubleFunction<SamplingSums> sum) {
     sampledOperations()
         .forEach(operation -> {
-          double variance = step.operations().at(operation).samplingVariance();
-          points.beginPoint().float64(OtlpTag.NumberPoint.AS_DOUBLE, variance);
+          double value = step.operations().at(operation).sampling(sum);
+          points.beginPoint().float64(OtlpTag.NumberPoint.AS_DOUBLE, value);
           points.operationAttributes(OtlpTag.NumberPoint.ATTRIBUTES, operation);
           out.end();
         });

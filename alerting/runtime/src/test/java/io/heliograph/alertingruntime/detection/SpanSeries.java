@@ -38,12 +38,13 @@ final class SpanSeries {
   /** The same for observed spans that each have a sampling weight. */
   SpanSeries sampled(
       long unixSeconds, Operation operation, long good, long errors, double millis, double weight) {
-    double variance = (good + errors) * weight * (weight - 1);
+    double omitted = (good + errors) * (weight - 1);
     return spans(
             unixSeconds, operation, Math.round(good * weight), Math.round(errors * weight), millis)
+        .add("traces_spanmetrics_omitted", point(unixSeconds, of(operation)).setAsDouble(omitted))
         .add(
-            "traces_spanmetrics_sampling_variance",
-            point(unixSeconds, of(operation)).setAsDouble(variance));
+            "traces_spanmetrics_omission_chances",
+            point(unixSeconds, of(operation)).setAsDouble(omitted / weight));
   }
 
   /** The same for batches of equal size, of which each takes {@code millis}. */

@@ -43,7 +43,7 @@ public final class SeenStep {
   private final SortedSet<Step.Deploy> versions = new TreeSet<>(VERSIONS);
   private final Map<Operation, Step.Placement> placements = new HashMap<>();
   private final Map<Operation, Step.Counts> batched = new HashMap<>();
-  private final Map<Operation, Double> variances = new HashMap<>();
+  private final Map<Operation, Sampling> samplings = new HashMap<>();
   private final Set<Operation> entries = new HashSet<>();
   private boolean isIncomplete;
 
@@ -78,10 +78,10 @@ public final class SeenStep {
       }
       case SeriesMeaning.LogDurations(Operation operation) ->
           add(new Step.Counts(operation, 0, 0, points.value(point)));
-      case SeriesMeaning.SamplingVariance(Operation operation) -> {
-        double variance = points.value(point);
-        variances.merge(
-            operation, Double.isFinite(variance) ? Math.rint(variance) : 0, Double::sum);
+      case SeriesMeaning.Sampled(Operation operation, boolean areChances) -> {
+        double sum = Double.isFinite(points.value(point)) ? points.value(point) : 0;
+        samplings.merge(
+            operation, areChances ? new Sampling(0, sum) : new Sampling(sum, 0), Sampling::plus);
         sorted = null;
       }
       case SeriesMeaning.Histogram(Operation operation) -> {
@@ -146,13 +146,13 @@ public final class SeenStep {
               .map(this::perBatch)
               .sorted(Comparator.comparing(Step.Counts::operation))
               .toList();
-      sorted = variances.isEmpty() ? all : withWeights(all);
+      sorted = samplings.isEmpty() ? all : withWeights(all);
     }
     return sorted;
   }
 
   /**
-   * Calls and instances have no variance of their own. They get the weight for the mean sampling
+   * Calls and instances have no sampling sums. They get the weight for the mean sampling
    * probability of their service's spans.
    */
   private List<Step.Counts> withWeights(List<Step.Counts> all) {
@@ -177,7 +177,7 @@ public final class SeenStep {
   }
 
   private double weight(Step.Counts one) {
-    return 1 + Math.max(0, variances.getOrDefault(one.operation(), 0.0)) / Math.max(1, one.spans());
+    return samplings.getOrDefault(one.operation(), Sampling.NONE).weight(one.spans());
   }
 
   private static Operation service(Step.Counts one) {

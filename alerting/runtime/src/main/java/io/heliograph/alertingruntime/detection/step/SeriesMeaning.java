@@ -21,8 +21,10 @@ sealed interface SeriesMeaning {
           "traces_spanmetrics_calls",
           "traces_spanmetrics_calls_total",
           "traces_spanmetrics_log_duration",
-          "traces_spanmetrics_sampling_variance",
-          "traces_spanmetrics_delayed_sampling_variance",
+          "traces_spanmetrics_omitted",
+          "traces_spanmetrics_delayed_omitted",
+          "traces_spanmetrics_omission_chances",
+          "traces_spanmetrics_delayed_omission_chances",
           "traces_spanmetrics_versions",
           "traces_spanmetrics_versions_total",
           "traces_service_graph_request",
@@ -53,8 +55,8 @@ sealed interface SeriesMeaning {
   /** Sums of the logarithms of an operation's durations. */
   record LogDurations(Operation operation) implements SeriesMeaning {}
 
-  /** The variance that sampling adds to an operation's calls. */
-  record SamplingVariance(Operation operation) implements SeriesMeaning {}
+  /** One of the two sums of an operation's {@link Sampling}. */
+  record Sampled(Operation operation, boolean areChances) implements SeriesMeaning {}
 
   /** An exponential histogram of an operation's durations. */
   record Histogram(Operation operation) implements SeriesMeaning {}
@@ -106,8 +108,10 @@ sealed interface SeriesMeaning {
       case "traces_spanmetrics_batched_messages" ->
           new Batched(Role.SPANS.ofLabels(labels), areErrors(labels));
       case "traces_spanmetrics_log_duration" -> new LogDurations(Role.SPANS.ofLabels(labels));
-      case "traces_spanmetrics_sampling_variance", "traces_spanmetrics_delayed_sampling_variance" ->
-          new SamplingVariance(Role.SPANS.ofLabels(labels));
+      case "traces_spanmetrics_omitted", "traces_spanmetrics_delayed_omitted" ->
+          new Sampled(Role.SPANS.ofLabels(labels), false);
+      case "traces_spanmetrics_omission_chances", "traces_spanmetrics_delayed_omission_chances" ->
+          new Sampled(Role.SPANS.ofLabels(labels), true);
       case "traces_spanmetrics_error_patterns" ->
           new Calls(Role.ERROR_PATTERN.ofLabels(labels), false);
       case "traces_spanmetrics_versions" ->
