@@ -9,6 +9,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
+import java.util.function.Function;
 
 /** Decodes OTLP messages from a store. They were validated, so malformed bytes are a bug. */
 @GatewayApi
@@ -22,21 +23,33 @@ public final class StoredOtlp {
     return parse(parser, UnsafeByteOperations.unsafeWrap(bytes));
   }
 
+  /** As {@link #read}, for a caller that drops the message at once, or reserves it. */
+  public static <T extends Message> T parse(Parser<T> parser, ByteString bytes) {
+    return read(parser, bytes, message -> message);
+  }
+
+  public static <T extends Message, R> R read(
+      Parser<T> parser, byte[] bytes, Function<T, R> reader) {
+    return read(parser, UnsafeByteOperations.unsafeWrap(bytes), reader);
+  }
+
   /**
-   * Parses a message that the caller drops once it has taken some values from it.
+   * Parses a message, and keeps its objects reserved while a reader takes values from it. An array
+   * of 4 MB can take 75 MB, and converting it to text takes a second.
    *
    * @throws io.heliograph.base.file.CapacityExceededException if its objects would not fit
    */
-  public static <T extends Message> T parse(Parser<T> parser, ByteString bytes) {
+  public static <T extends Message, R> R read(
+      Parser<T> parser, ByteString bytes, Function<T, R> reader) {
     if (bytes.size() < ResponseMemory.COUNTED_BYTES_MIN) {
-      return decode(parser, bytes);
+      return reader.apply(decode(parser, bytes));
     }
     Descriptor type = decode(parser, ByteString.EMPTY).getDescriptorForType();
     long neededBytes =
         MessageMemory.OBJECTS.of(type, List.of(bytes), ProcessBudget.MEMORY.freeBytes());
     ProcessBudget.MEMORY.reserve(TAG, neededBytes);
     try {
-      return decode(parser, bytes);
+      return reader.apply(decode(parser, bytes));
     } finally {
       ProcessBudget.MEMORY.release(TAG, neededBytes);
     }

@@ -35,13 +35,17 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
   /** Converts data point attributes. Labels that came from Prometheus keep their names. */
   static AttributeNaming ofPoints(OtlpBytes list, PrometheusOrigin origin) {
     AttributeNaming naming =
-        of(StoredOtlp.parse(KeyValueList.parser(), list.array()).getValuesList());
+        StoredOtlp.read(KeyValueList.parser(), list.array(), all -> of(all.getValuesList()));
     return origin.isNamed() ? new AttributeNaming(naming.values, naming.values) : naming;
   }
 
   /** Converts a scope's name, version, schema URL and attributes to labels. */
   static Map<String, String> ofScope(OtlpBytes bytes, String schemaUrl) {
-    InstrumentationScope scope = StoredOtlp.parse(InstrumentationScope.parser(), bytes.array());
+    return StoredOtlp.read(
+        InstrumentationScope.parser(), bytes.array(), scope -> ofScope(scope, schemaUrl));
+  }
+
+  private static Map<String, String> ofScope(InstrumentationScope scope, String schemaUrl) {
     Map<String, String> labels = new TreeMap<>();
     labels.put("otel_scope_name", scope.getName());
     labels.put("otel_scope_version", scope.getVersion());

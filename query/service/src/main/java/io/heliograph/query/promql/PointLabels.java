@@ -142,8 +142,8 @@ final class PointLabels {
       return attribute.value().content();
     }
     byte[] text =
-        AttributeNaming.text(
-                StoredOtlp.parse(AnyValue.parser(), attribute.valueMessage().toByteArray()))
+        StoredOtlp.read(
+                AnyValue.parser(), attribute.valueMessage().toByteArray(), AttributeNaming::text)
             .getBytes(UTF_8);
     return new Slice().wrap(text, 0, text.length);
   }

@@ -26,7 +26,7 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
   static final List<String> TARGET = List.of("job", "instance");
 
   static ResourceNaming of(OtlpBytes bytes) {
-    return of(StoredOtlp.parse(Resource.parser(), bytes.array()).getAttributesList());
+    return StoredOtlp.read(Resource.parser(), bytes.array(), one -> of(one.getAttributesList()));
   }
 
   static ResourceNaming of(List<KeyValue> list) {

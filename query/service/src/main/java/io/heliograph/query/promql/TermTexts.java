@@ -44,7 +44,7 @@ final class TermTexts {
   }
 
   private static String text(byte[] anyValue) {
-    return AttributeNaming.text(StoredOtlp.parse(AnyValue.parser(), anyValue));
+    return StoredOtlp.read(AnyValue.parser(), anyValue, AttributeNaming::text);
   }
 
   /**

@@ -66,18 +66,21 @@ final class SearchedSeries extends SearchedItems {
         sharedKeys.computeIfAbsent(
             series.resource(),
             _ ->
-                text.keysIn(
-                    StoredOtlp.parse(Resource.parser(), series.resourceMessage().array())
-                        .getAttributesList())));
+                StoredOtlp.read(
+                    Resource.parser(),
+                    series.resourceMessage().array(),
+                    one -> text.keysIn(one.getAttributesList()))));
     keys.addAll(
         sharedKeys.computeIfAbsent(
             series.scope(),
             _ ->
-                text.keysIn(
-                    StoredOtlp.parse(InstrumentationScope.parser(), series.scopeMessage().array())
-                        .getAttributesList())));
+                StoredOtlp.read(
+                    InstrumentationScope.parser(),
+                    series.scopeMessage().array(),
+                    one -> text.keysIn(one.getAttributesList()))));
     keys.addAll(
-        text.keysIn(StoredOtlp.parse(KeyValueList.parser(), series.attributes()).getValuesList()));
+        StoredOtlp.read(
+            KeyValueList.parser(), series.attributes(), one -> text.keysIn(one.getValuesList())));
     return keys.stream().distinct().toList();
   }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Converts the attributes of a page's records to labels. Confined to one thread. */
 final class AttributeTexts implements AttributeVisitor {
@@ -63,11 +64,14 @@ final class AttributeTexts implements AttributeVisitor {
       put(key, keyOffset, keyLength, new String(value, from, length, StandardCharsets.UTF_8));
       return;
     }
-    AnyValue composite = composite(type, ByteString.copyFrom(value, from, length));
-    put(key, keyOffset, keyLength, AttributeNaming.text(composite));
-    if (type == ValueType.KVLIST) {
-      maps.put(new String(key, keyOffset, keyLength, StandardCharsets.UTF_8), composite);
-    }
+    Function<AnyValue, String> text =
+        composite -> {
+          if (type == ValueType.KVLIST) {
+            maps.put(new String(key, keyOffset, keyLength, StandardCharsets.UTF_8), composite);
+          }
+          return AttributeNaming.text(composite);
+        };
+    put(key, keyOffset, keyLength, read(type, ByteString.copyFrom(value, from, length), text));
   }
 
   /** The label value of an attribute value. */
@@ -79,21 +83,21 @@ final class AttributeTexts implements AttributeVisitor {
       case BOOL -> Boolean.toString(value.number() != 0);
       case ABSENT, EMPTY -> "";
       case BYTES, ARRAY, KVLIST, VERBATIM ->
-          AttributeNaming.text(
-              composite(value.type(), ByteString.copyFrom(value.bytes().toArray())));
+          read(value.type(), ByteString.copyFrom(value.bytes().toArray()), AttributeNaming::text);
     };
   }
 
-  private static AnyValue composite(ValueType type, ByteString value) {
+  private static <R> R read(ValueType type, ByteString value, Function<AnyValue, R> reader) {
+    AnyValue.Builder any = AnyValue.newBuilder();
     return switch (type) {
-      case BYTES -> AnyValue.newBuilder().setBytesValue(value).build();
+      case BYTES -> reader.apply(any.setBytesValue(value).build());
       case ARRAY ->
-          AnyValue.newBuilder().setArrayValue(StoredOtlp.parse(ArrayValue.parser(), value)).build();
+          StoredOtlp.read(
+              ArrayValue.parser(), value, one -> reader.apply(any.setArrayValue(one).build()));
       case KVLIST ->
-          AnyValue.newBuilder()
-              .setKvlistValue(StoredOtlp.parse(KeyValueList.parser(), value))
-              .build();
-      case VERBATIM -> StoredOtlp.parse(AnyValue.parser(), value);
+          StoredOtlp.read(
+              KeyValueList.parser(), value, one -> reader.apply(any.setKvlistValue(one).build()));
+      case VERBATIM -> StoredOtlp.read(AnyValue.parser(), value, reader);
       default -> throw new IllegalArgumentException("value type is not stored as bytes: " + type);
     };
   }

@@ -52,9 +52,11 @@ final class BodyText {
     text.clear();
     if (!list(1, true, map, offset, length)) {
       text.clear();
-      KeyValueList parsed =
-          StoredOtlp.parse(KeyValueList.parser(), ByteString.copyFrom(map, offset, length));
-      append(AttributeNaming.text(AnyValue.newBuilder().setKvlistValue(parsed).build()));
+      append(
+          StoredOtlp.read(
+              KeyValueList.parser(),
+              ByteString.copyFrom(map, offset, length),
+              list -> AttributeNaming.text(AnyValue.newBuilder().setKvlistValue(list).build())));
     }
     return text;
   }
@@ -64,9 +66,8 @@ final class BodyText {
     text.clear();
     if (!value(0, value, offset, length)) {
       text.clear();
-      AnyValue parsed =
-          StoredOtlp.parse(AnyValue.parser(), ByteString.copyFrom(value, offset, length));
-      append(AttributeNaming.text(parsed));
+      ByteString bytes = ByteString.copyFrom(value, offset, length);
+      append(StoredOtlp.read(AnyValue.parser(), bytes, AttributeNaming::text));
     }
     return text;
   }

@@ -67,7 +67,8 @@ record ExactAttribute(List<Level> levels, String key) {
             String path = key.substring(outer.utf8().length() + 1);
             for (int i = 0; i < rows.length; i++) {
               byte[] map = maps.value(maps.code(i)).bytes().toArray();
-              builder.set(rows[i], entry(StoredOtlp.parse(KeyValueList.parser(), map), path));
+              builder.set(
+                  rows[i], StoredOtlp.read(KeyValueList.parser(), map, list -> entry(list, path)));
             }
           }
         });

@@ -112,9 +112,13 @@ public final class RecordLabels {
    * @param resource encoded OTLP Resource
    */
   public static Labels stream(Bytes resource) {
+    return StoredOtlp.read(Resource.parser(), resource.toArray(), RecordLabels::stream);
+  }
+
+  private static Labels stream(Resource resource) {
     Map<String, String> labels = new TreeMap<>();
     labels.put(SERVICE, UNKNOWN_SERVICE);
-    addAll(StoredOtlp.parse(Resource.parser(), resource.toArray()).getAttributesList(), labels);
+    addAll(resource.getAttributesList(), labels);
     return Labels.of(labels);
   }
 
@@ -177,7 +181,10 @@ public final class RecordLabels {
 
   /** Name, version and attributes of a scope. */
   private static Map<String, String> scope(Bytes message) {
-    InstrumentationScope scope = StoredOtlp.parse(InstrumentationScope.parser(), message.toArray());
+    return StoredOtlp.read(InstrumentationScope.parser(), message.toArray(), RecordLabels::scope);
+  }
+
+  private static Map<String, String> scope(InstrumentationScope scope) {
     Map<String, String> labels = new TreeMap<>();
     addAll(scope.getAttributesList(), labels);
     labels.put("scope_name", scope.getName());
