@@ -76,6 +76,8 @@ const SOURCES: Record<string, Record<string, readonly string[]>> = {
     "[aria-label=Traces]": ["TraceService/SearchTraces"],
     "[aria-label='Log records']": ["LogService/SearchLogs"],
   },
+  // The target is a setting.
+  "/slos": { "td:nth-of-type(2)": [] },
   // Limits and activity are counters of the server.
   "/usage": { "[aria-label=Usage] > :first-child, [aria-label=Tenants]": [] },
 };
@@ -228,7 +230,7 @@ describe.skipIf(!hasChromium || !hasServer)("a server whose row limit truncates 
 
   // These pages read rollups, which stay below the row limit.
   test(
-    "the figures of services, hosts, usage and profiles are marked",
+    "the figures of services, hosts, SLOs, usage and profiles are marked",
     { timeout: 600_000 },
     async () => {
       allowStatus(504);
@@ -245,6 +247,8 @@ describe.skipIf(!hasChromium || !hasServer)("a server whose row limit truncates 
         service,
         explained,
         dependency,
+        "/slos",
+        examples["/slos/$name"],
         ...profiles,
       ].entries()) {
         await browser.context.clock.setFixedTime(nowMillis + ROUTES.length + index + 1);
