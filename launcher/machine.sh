@@ -29,7 +29,7 @@ collector_options() {
     case $cpus in [1-8]) echo "-XX:MaxNewSize=$((cpus * 128))m" ;; esac
   else
     echo -XX:+UseSerialGC
-    # The memory budget is 3/4 of the heap, and the old generation would get only 2/3. With more live
+    # The memory budget is nearly 3/4 of the heap, and the old generation would get only 2/3. With more live
     # data than that, every collection is a full one.
     [ "$heap_mib" -lt 6 ] || echo "-XX:MaxNewSize=$((heap_mib / 6))m"
   fi

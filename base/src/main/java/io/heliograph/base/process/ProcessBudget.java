@@ -21,6 +21,9 @@ public record ProcessBudget(long heapBytes, int processors) {
   /** The memory from which all work and all state of this process reserves. */
   public static final MemoryBudget MEMORY = MemoryBudget.shared(OF_THIS_PROCESS.memoryBytes());
 
+  /** The objects that do not grow with the input, such as those of an idle server. */
+  private static final long FIXED_BYTES = 48L << 20;
+
   /** Covers one thread in each pool: a request, two queries, and half a lane's page builders. */
   private static final long HEAP_BYTES_PER_THREAD = 120L << 20;
 
@@ -46,11 +49,11 @@ public record ProcessBudget(long heapBytes, int processors) {
   private static final int MAPPINGS_PER_OPEN_PARTITION = 6;
 
   /**
-   * The size of {@link #MEMORY}. The rest of the heap is for the garbage collector, and for objects
-   * that do not grow with the input. Caches use whatever is free, and the collector takes it back.
+   * The size of {@link #MEMORY}. A quarter of the heap is for the garbage collector: with less,
+   * every collection is a full one. Caches use whatever is free, and the collector takes it back.
    */
   public long memoryBytes() {
-    return heapBytes / 4 * 3;
+    return Math.max(heapBytes / 2, heapBytes / 4 * 3 - FIXED_BYTES);
   }
 
   /**
