@@ -88,17 +88,20 @@ record FormerDecision(Thinning decision, TextRules rules) implements PageRows {
         Pipeline.of(query, new PipelineExecution(budget, InstantSource.fixed(Instant.EPOCH)));
     return records
         .matching(FormerSearches.of(searches, rules))
-        .where(row -> {
-          LogRecord sent = StoredOtlp.parse(LogRecord.parser(), records.message(row));
-          StoredLabels stored = lines.labels(row);
-          Labels own =
-              stored
-                  .metadata()
-                  .with(attributes.apply(row))
-                  .with(LEVEL, level(sent, records.severity(row)));
-          byte[] line = AttributeNaming.text(sent.getBody()).getBytes(UTF_8);
-          return pipeline.process(new LogLine(0, line, stored.stream(), own));
-        });
+        .where(row ->
+            StoredOtlp.read(
+                LogRecord.parser(),
+                records.message(row),
+                sent -> {
+                  StoredLabels stored = lines.labels(row);
+                  Labels own =
+                      stored
+                          .metadata()
+                          .with(attributes.apply(row))
+                          .with(LEVEL, level(sent, records.severity(row)));
+                  byte[] line = AttributeNaming.text(sent.getBody()).getBytes(UTF_8);
+                  return pipeline.process(new LogLine(0, line, stored.stream(), own));
+                }));
   }
 
   /** The label falls back on the severity text, and an attribute of its name overrides it. */

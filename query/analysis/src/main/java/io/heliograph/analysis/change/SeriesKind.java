@@ -31,8 +31,10 @@ record SeriesKind(OtlpBytes metric, OtlpBytes attributes, String service) {
     }
 
     private static String service(OtlpBytes bytes) {
-      Resource resource = resource(bytes);
-      return attribute(resource, NAMESPACE) + "/" + attribute(resource, NAME);
+      return StoredOtlp.read(
+          Resource.parser(),
+          bytes.array(),
+          resource -> attribute(resource, NAMESPACE) + "/" + attribute(resource, NAME));
     }
 
     private static String attribute(Resource resource, String key) {
@@ -43,9 +45,5 @@ record SeriesKind(OtlpBytes metric, OtlpBytes attributes, String service) {
           .findFirst()
           .orElse("");
     }
-  }
-
-  private static Resource resource(OtlpBytes bytes) {
-    return StoredOtlp.parse(Resource.parser(), bytes.array());
   }
 }

@@ -59,7 +59,7 @@ record Participant(String joinedBy, Map<String, String> attributes) {
   static Set<Participant> of(Collection<ByteString> resources) {
     Set<Participant> participants = new LinkedHashSet<>();
     for (ByteString resource : resources) {
-      of(StoredOtlp.parse(Resource.parser(), resource)).ifPresent(participants::add);
+      StoredOtlp.read(Resource.parser(), resource, Participant::of).ifPresent(participants::add);
     }
     return participants;
   }

@@ -75,13 +75,16 @@ final class RecordCorrelation {
             Set.of(SpanId.ofHex(entry.getSpanId())),
             spans::write);
     return Found.of(
-        first(spans.toByteString()).map(span -> message(entry.getSpanId(), span)),
+        StoredOtlp.read(
+            TracesData.parser(),
+            spans.toByteString(),
+            all -> first(all).map(span -> message(entry.getSpanId(), span))),
         read.outcome().warnings());
   }
 
   /** Returns the earliest span. A client span and its server span may share one ID. */
-  private static Optional<Span> first(ByteString spans) {
-    return StoredOtlp.parse(TracesData.parser(), spans).getResourceSpansList().stream()
+  private static Optional<Span> first(TracesData spans) {
+    return spans.getResourceSpansList().stream()
         .flatMap(resource -> resource.getScopeSpansList().stream())
         .flatMap(scope -> scope.getSpansList().stream())
         .min(Comparator.comparingLong(Span::getStartTimeUnixNano));

@@ -19,15 +19,6 @@ public final class StoredOtlp {
 
   private StoredOtlp() {}
 
-  public static <T extends Message> T parse(Parser<T> parser, byte[] bytes) {
-    return parse(parser, UnsafeByteOperations.unsafeWrap(bytes));
-  }
-
-  /** As {@link #read}, for a caller that drops the message at once, or reserves it. */
-  public static <T extends Message> T parse(Parser<T> parser, ByteString bytes) {
-    return read(parser, bytes, message -> message);
-  }
-
   public static <T extends Message, R> R read(
       Parser<T> parser, byte[] bytes, Function<T, R> reader) {
     return read(parser, UnsafeByteOperations.unsafeWrap(bytes), reader);

@@ -67,22 +67,24 @@ public final class LogMessages {
     for (var resource : batch.resources()) {
       message.addResources(
           LogResource.newBuilder()
-              .setResource(StoredOtlp.parse(Resource.parser(), resource.message().unsafeArray()))
+              .setResource(StoredOtlp.decode(Resource.parser(), encoded(resource)))
               .setSchemaUrl(resource.schemaUrl().utf8()));
     }
     for (var scope : batch.scopes()) {
       message.addScopes(
           LogScope.newBuilder()
-              .setScope(
-                  StoredOtlp.parse(InstrumentationScope.parser(), scope.message().unsafeArray()))
+              .setScope(StoredOtlp.decode(InstrumentationScope.parser(), encoded(scope)))
               .setSchemaUrl(scope.schemaUrl().utf8()));
     }
     return message.build();
   }
 
   private static List<ByteString> encoded(List<SharedMessage> messages) {
-    return Lists.transform(
-        messages, one -> UnsafeByteOperations.unsafeWrap(one.message().unsafeArray()));
+    return Lists.transform(messages, LogMessages::encoded);
+  }
+
+  private static ByteString encoded(SharedMessage shared) {
+    return UnsafeByteOperations.unsafeWrap(shared.message().unsafeArray());
   }
 
   private static void reserve(Descriptor type, List<ByteString> messages, SearchBudget budget) {

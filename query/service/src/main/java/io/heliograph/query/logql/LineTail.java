@@ -131,17 +131,16 @@ public final class LineTail implements AutoCloseable {
 
   private static LogLine line(
       io.heliograph.logindex.result.LogResultEntry entry, Labels stream, Bytes scope) {
-    LogRecord record = record(entry);
-    return new LogLine(
-        entry.orderUnixNanos(),
-        ByteText.of(record.getBody().getBytesValue().toByteArray())
-            .orElseGet(() -> AttributeNaming.text(record.getBody()))
-            .getBytes(UTF_8),
-        stream,
-        RecordLabels.own(record, entry.foundSeverity(), scope));
-  }
-
-  private static LogRecord record(io.heliograph.logindex.result.LogResultEntry entry) {
-    return StoredOtlp.parse(LogRecord.parser(), entry.message().toArray());
+    return StoredOtlp.read(
+        LogRecord.parser(),
+        entry.message().toArray(),
+        record ->
+            new LogLine(
+                entry.orderUnixNanos(),
+                ByteText.of(record.getBody().getBytesValue().toByteArray())
+                    .orElseGet(() -> AttributeNaming.text(record.getBody()))
+                    .getBytes(UTF_8),
+                stream,
+                RecordLabels.own(record, entry.foundSeverity(), scope)));
   }
 }

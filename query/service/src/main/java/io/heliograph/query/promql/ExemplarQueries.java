@@ -149,7 +149,10 @@ public final class ExemplarQueries {
   }
 
   private static LabeledExemplar labeled(OtlpBytes bytes) {
-    Exemplar exemplar = StoredOtlp.parse(Exemplar.parser(), bytes.array());
+    return StoredOtlp.read(Exemplar.parser(), bytes.array(), ExemplarQueries::labeled);
+  }
+
+  private static LabeledExemplar labeled(Exemplar exemplar) {
     LabeledExemplar.Builder labeled =
         LabeledExemplar.newBuilder()
             .putAllLabels(AttributeNaming.of(exemplar.getFilteredAttributesList()).values())

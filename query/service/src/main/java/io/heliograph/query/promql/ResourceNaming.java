@@ -4,7 +4,6 @@ import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.StoredOtlp;
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +25,11 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
   static final List<String> TARGET = List.of("job", "instance");
 
   static ResourceNaming of(OtlpBytes bytes) {
-    return StoredOtlp.read(Resource.parser(), bytes.array(), one -> of(one.getAttributesList()));
+    return StoredOtlp.read(
+        Resource.parser(), bytes.array(), one -> of(AttributeNaming.of(one.getAttributesList())));
   }
 
-  static ResourceNaming of(List<KeyValue> list) {
-    AttributeNaming attributes = AttributeNaming.of(list);
+  static ResourceNaming of(AttributeNaming attributes) {
     return new ResourceNaming(attributes, target(attributes.values()));
   }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The labels that the series of a selection get from their resource and scope. It decodes only the
@@ -81,15 +82,19 @@ final class SenderLabels {
 
   private ResourceNaming resource(byte[] part) {
     AttributesView attributes = parts.attributes(PartKind.RESOURCE, part);
-    List<KeyValue> needed = new ArrayList<>();
+    Map<String, String> needed = new TreeMap<>();
     for (int i = 0; i < attributes.size(); i++) {
       KeyValueView attribute = attributes.at(i);
       if (isNeeded.of(attribute.key())) {
-        needed.add(StoredOtlp.parse(KeyValue.parser(), attribute.message().toByteArray()));
+        var _ =
+            StoredOtlp.read(
+                KeyValue.parser(),
+                attribute.message().toByteArray(),
+                one -> needed.put(one.getKey(), AttributeNaming.text(one.getValue())));
         sizeBytes += 2L * attribute.message().length();
       }
     }
-    return ResourceNaming.of(needed);
+    return ResourceNaming.of(new AttributeNaming(needed, AttributeNaming.labels(needed)));
   }
 
   /** The approximate memory of the labels so far. */

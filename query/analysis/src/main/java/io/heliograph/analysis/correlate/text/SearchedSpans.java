@@ -92,13 +92,19 @@ final class SearchedSpans extends SearchedItems {
               .spans(call, trace.traceId(), Set.copyOf(trace.matchedSpanIds()), spans::write)
               .outcome()
               .warnings());
-      for (ResourceSpans resourceSpans :
-          StoredOtlp.parse(TracesData.parser(), spans.toByteString()).getResourceSpansList()) {
-        keys.addAll(text.keysIn(resourceSpans.getResource().getAttributesList()));
-        for (ScopeSpans scopeSpans : resourceSpans.getScopeSpansList()) {
-          keys.addAll(text.keysIn(scopeSpans.getScope().getAttributesList()));
-          scopeSpans.getSpansList().forEach(span -> keys.addAll(keysIn(span, text)));
-        }
+      keys.addAll(
+          StoredOtlp.read(TracesData.parser(), spans.toByteString(), all -> keysIn(all, text)));
+    }
+    return keys;
+  }
+
+  private static Set<String> keysIn(TracesData spans, PastedText text) {
+    Set<String> keys = new TreeSet<>();
+    for (ResourceSpans resourceSpans : spans.getResourceSpansList()) {
+      keys.addAll(text.keysIn(resourceSpans.getResource().getAttributesList()));
+      for (ScopeSpans scopeSpans : resourceSpans.getScopeSpansList()) {
+        keys.addAll(text.keysIn(scopeSpans.getScope().getAttributesList()));
+        scopeSpans.getSpansList().forEach(span -> keys.addAll(keysIn(span, text)));
       }
     }
     return keys;

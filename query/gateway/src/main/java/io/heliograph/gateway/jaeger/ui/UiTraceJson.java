@@ -113,13 +113,18 @@ final class UiTraceJson {
   private void writeProcesses() {
     out.writeObjectPropertyStart("processes");
     for (Map.Entry<ByteString, String> entry : processes.entrySet()) {
-      JaegerProcess process = JaegerProcess.of(StoredOtlp.parse(Resource.parser(), entry.getKey()));
-      out.writeObjectPropertyStart(entry.getValue());
-      out.writeStringProperty("serviceName", process.service());
-      tags.write("tags", process.tags());
-      out.writeEndObject();
+      out.writeName(entry.getValue());
+      var _ = StoredOtlp.read(Resource.parser(), entry.getKey(), this::writeProcess);
     }
     out.writeEndObject();
+  }
+
+  private JsonGenerator writeProcess(Resource resource) {
+    JaegerProcess process = JaegerProcess.of(resource);
+    out.writeStartObject();
+    out.writeStringProperty("serviceName", process.service());
+    tags.write("tags", process.tags());
+    return out.writeEndObject();
   }
 
   private static String hex(ByteString id) {

@@ -26,7 +26,7 @@ class BodyTextRandomizedTest {
   private final BodyText texts = new BodyText();
 
   private void check(byte[] encoded) {
-    String expected = AttributeNaming.text(StoredOtlp.parse(AnyValue.parser(), encoded));
+    String expected = StoredOtlp.read(AnyValue.parser(), encoded, AttributeNaming::text);
     assertThat(new String(texts.render(encoded, 0, encoded.length).toByteArray(), UTF_8))
         .isEqualTo(expected);
   }
