@@ -76,8 +76,9 @@ const SOURCES: Record<string, Record<string, readonly string[]>> = {
     "[aria-label=Traces]": ["TraceService/SearchTraces"],
     "[aria-label='Log records']": ["LogService/SearchLogs"],
   },
-  // The target is a setting.
+  // The target and the thresholds are settings.
   "/slos": { "td:nth-of-type(2)": [] },
+  "/slos/$name": { "[aria-label='Burn rate alerts'] td:nth-of-type(1)": [] },
   // Limits and activity are counters of the server.
   "/usage": { "[aria-label=Usage] > :first-child, [aria-label=Tenants]": [] },
 };

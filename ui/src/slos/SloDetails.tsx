@@ -2,16 +2,18 @@ import { Link } from "@tanstack/react-router";
 import type { SloReport, SloStatus } from "../api/slos";
 import type { SharedSearch } from "../app/search";
 import { Button } from "../controls/Button";
+import { IfComplete } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import sections from "../controls/sections.module.css";
 import { Chip } from "../controls/text";
-import { formatCount, formatStep, formatMinute } from "../time/format";
+import { formatStep, formatMinute } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { MINUTE, nanosBetween } from "../time/units";
 import { badRequests } from "./badRequests";
 import { BudgetBar, SloState } from "./SloState";
-import { budgetText, burnText, percentText, windowText } from "./sloText";
+import { percentText, windowText } from "./sloText";
 import css from "./slos.module.css";
+import { useSloFigures } from "./useSloFigures";
 
 const FIRINGS_SHOWN = 5;
 
@@ -21,9 +23,10 @@ function periodText({ start, end }: ResolvedRange): string {
 
 export function SloFacts({ status }: { readonly status: SloStatus }) {
   const { slo, window } = status;
+  const { actualText, burnText, formatCount } = useSloFigures();
   const facts: readonly (readonly [string, React.ReactNode, string?])[] = [
     ["State", <SloState key="state" status={status} />],
-    ["Actual", percentText(status.sliPercent), `target ${percentText(Number(slo.targetPercent))}`],
+    ["Actual", actualText(status.sliPercent), `target ${percentText(Number(slo.targetPercent))}`],
     ["Error budget left", <BudgetBar key="budget" remaining={status.budgetRemaining} />],
     [
       slo.slices ? "Bad time slices" : "Bad events",
@@ -60,11 +63,14 @@ interface BurnsProps {
 
 /** The periods that burned the most budget, each with a link to its bad requests. */
 export function Burns({ report, explain }: BurnsProps) {
+  const { budgetText, burnText, formatCount } = useSloFigures();
   return (
     <section aria-label="Largest burns">
       <h2>Largest burns</h2>
       {report.burns.length === 0 ? (
-        <p className="text2">The burn rate was never above 1.</p>
+        <p className="text2">
+          <IfComplete>The burn rate was never above 1.</IfComplete>
+        </p>
       ) : (
         <table className={css.table}>
           <thead>
@@ -112,6 +118,7 @@ export function BurnAlerts({
   readonly report: SloReport;
   readonly shared: SharedSearch;
 }) {
+  const { burnText } = useSloFigures();
   return (
     <section aria-label="Burn rate alerts">
       <h2>
@@ -148,9 +155,11 @@ export function BurnAlerts({
         </tbody>
       </table>
       <p className="text2">
-        {firings.length === 0
-          ? "These conditions never held in this period."
-          : `Times that these conditions held in this period: ${firings.length}`}
+        {firings.length === 0 ? (
+          <IfComplete>These conditions never held in this period.</IfComplete>
+        ) : (
+          `Times that these conditions held in this period: ${firings.length}`
+        )}
       </p>
       {firings.slice(-FIRINGS_SHOWN).map(({ severity, range }) => (
         <p key={`${severity} ${range.start}`}>

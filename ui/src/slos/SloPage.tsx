@@ -103,15 +103,13 @@ export function SloPage() {
             <Failure what="The SLO could not be evaluated" query={result} />
           ) : (
             report && (
-              <>
-                <BasedOn results={[report]}>
-                  <History report={report} isOfRange={search.history !== undefined} go={go} />
-                </BasedOn>
+              <BasedOn results={[report]}>
+                <History report={report} isOfRange={search.history !== undefined} go={go} />
                 <div className={css.pair}>
                   <Burns report={report} explain={explain} />
                   <BurnAlerts report={report} shared={shared} />
                 </div>
-              </>
+              </BasedOn>
             )
           )}
         </div>

@@ -1,7 +1,7 @@
 import type { SloStatus } from "../api/slos";
 import { Chip } from "../controls/text";
-import { budgetText } from "./sloText";
 import css from "./slos.module.css";
+import { useSloFigures } from "./useSloFigures";
 
 /** Whether an SLO is met, and any reason not to rely on that. Only a safe budget is green. */
 export function SloState({ status }: { readonly status: SloStatus }) {
@@ -27,6 +27,7 @@ export function SloState({ status }: { readonly status: SloStatus }) {
 
 /** The remaining error budget as a bar and a percentage. */
 export function BudgetBar({ remaining }: { readonly remaining: number }) {
+  const { budgetText } = useSloFigures();
   return (
     <span className={css.budget}>
       <span aria-hidden="true">

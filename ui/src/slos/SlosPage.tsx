@@ -3,6 +3,7 @@ import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { lazy } from "react";
 import { allowingAge } from "../api/sharing";
 import { listSlos, type SloStatus } from "../api/slos";
+import { BasedOn } from "../app/pageStatus";
 import { keepShared, type SharedSearch, type SlosSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Suspense } from "../app/Suspense";
@@ -18,8 +19,9 @@ import { formatWall } from "../time/format";
 import { unixNanosOfMillis } from "../time/units";
 import { SloSilence } from "./SloSilence";
 import { BudgetBar, SloState } from "./SloState";
-import { burnText, indicatorText, percentText, windowText } from "./sloText";
+import { indicatorText, percentText, windowText } from "./sloText";
 import css from "./slos.module.css";
+import { useSloFigures } from "./useSloFigures";
 
 const SloDialog = lazy(() => import("./SloDialog"));
 const ImportDialog = lazy(() => import("./ImportDialog"));
@@ -76,10 +78,10 @@ export function SlosPage() {
           </Message>
         ) : (
           data && (
-            <>
+            <BasedOn results={[data]}>
               <SloTable slos={rows} shared={shared} />
               {footer}
-            </>
+            </BasedOn>
           )
         )}
       </div>
@@ -132,6 +134,7 @@ function SloTable({
   readonly slos: readonly SloStatus[];
   readonly shared: SharedSearch;
 }) {
+  const { actualText, burnText } = useSloFigures();
   useRowKeys();
   return (
     <table className={css.table}>
@@ -165,7 +168,7 @@ function SloTable({
               <SloState status={status} /> <SloSilence status={status} />
             </td>
             <td>{percentText(Number(status.slo.targetPercent))}</td>
-            <td>{percentText(status.sliPercent)}</td>
+            <td>{actualText(status.sliPercent)}</td>
             <td>
               <BudgetBar remaining={status.budgetRemaining} />
             </td>

@@ -120,7 +120,8 @@ async function launchServer(main: readonly string[], settings: Record<string, st
     "external-url": url,
     "self-telemetry": "false",
     "warm-up": "false",
-    // The first query of a new JVM is slow, and must not return a partial result.
+    // The first query of a new JVM is slow, and must not return a partial result or an estimate.
+    "query.estimate-after": "1m",
     "query.timeout": "2m",
     "query.strong-read-timeout": "2m",
     ...settings,
