@@ -146,7 +146,10 @@ describe.skipIf(!hasTenants)("flows", () => {
   });
 
   test("a trace opens by key, its span shows attributes, events, logs, exemplars and metrics", async () => {
-    await page.goto(`${tenant.url}/traces?q=service:ledger%20status:error`);
+    // Another test sends an order after the last point of the metrics.
+    await page.goto(
+      `${tenant.url}/traces?q=service:ledger%20status:error&${rangeUntil(endMillis)}`,
+    );
     await expectSome(results());
     await page.keyboard.press("j");
     await page.keyboard.press("Enter");
