@@ -3,7 +3,7 @@ package io.heliograph.metricstore.head;
 import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.storage.table.LongMap;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -53,7 +53,7 @@ final class ReplicaSeries {
   }
 
   private boolean isCopy(int[] parts, int group, byte[] labels, boolean isAdded) {
-    byte[] others = metrics.isOfPrometheus(group) ? ReplicaLabels.without(labels) : labels;
+    byte[] others = metrics.isOfPrometheus(group) ? PrometheusReplica.without(labels) : labels;
     if (others.length == labels.length) {
       return false;
     }

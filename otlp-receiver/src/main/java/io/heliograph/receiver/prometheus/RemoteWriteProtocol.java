@@ -9,7 +9,7 @@ import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.SenderScopes;
 import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.UnsupportedContentException;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 
 /**
  * Prometheus remote write 1.0 and 2.0: Snappy-compressed protobuf. Thread-safe.
@@ -32,7 +32,7 @@ public final class RemoteWriteProtocol implements PushProtocol {
    */
   public RemoteWriteProtocol(Ingestion ingestion, String replicaLabel) {
     this.ingestion = ingestion;
-    this.replicaLabel = ReplicaLabels.NAMES.contains(replicaLabel) ? "" : replicaLabel;
+    this.replicaLabel = PrometheusReplica.NAMES.contains(replicaLabel) ? "" : replicaLabel;
   }
 
   @Override

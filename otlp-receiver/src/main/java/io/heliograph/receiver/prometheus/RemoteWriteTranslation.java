@@ -11,7 +11,7 @@ import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.RequestPieces;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class RemoteWriteTranslation {
 
-  private static final byte[] REPLICA = ReplicaLabels.STORED.getBytes(StandardCharsets.UTF_8);
+  private static final byte[] REPLICA = PrometheusReplica.STORED.getBytes(StandardCharsets.UTF_8);
 
   private final RemoteWriteVersion version;
   private final Slice body;

@@ -10,7 +10,7 @@ import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +103,8 @@ final class LabelNames {
     Map<String, List<String>> keys =
         areNamed
             ? byLabel(
-                terms.keys().stream().filter(key -> !ReplicaLabels.NAMES.contains(key)), key -> key)
+                terms.keys().stream().filter(key -> !PrometheusReplica.NAMES.contains(key)),
+                key -> key)
             : byLabel(terms.keys().stream(), AttributeNaming::label);
     addWithValues(labels, PartKind.ATTRIBUTES, terms, keys, listed.has(PartKind.ATTRIBUTES));
   }

@@ -4,7 +4,7 @@ import com.google.common.collect.Sets;
 import io.heliograph.promql.series.KeptLabels;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 import java.util.Set;
 
 /**
@@ -33,7 +33,7 @@ record LabelRequest(Set<String> requested, KeptLabels kept) {
   Labels addTo(Labels shown, SeriesNaming naming) {
     Labels labels = shown;
     for (String name : requested) {
-      if (labels.get(name).isEmpty() || ReplicaLabels.NAMES.contains(name)) {
+      if (labels.get(name).isEmpty() || PrometheusReplica.NAMES.contains(name)) {
         labels = labels.with(name, naming.value(name));
       }
     }

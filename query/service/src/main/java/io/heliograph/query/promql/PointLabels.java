@@ -8,7 +8,7 @@ import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.KeyValueView;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,8 @@ final class PointLabels {
    * @param hash the {@link LabelHash} of all labels that the list shows
    * @param isRegular false if the rules of {@link SeriesNaming} are needed instead: if two keys
    *     become one label, or if the resource or scope competes for a label
-   * @param hasReplica whether the list has a {@link ReplicaLabel}, which is not in the hash
+   * @param hasReplica whether the list has a {@link PrometheusReplica} label, which is not in the
+   *     hash
    */
   record Decoded(Labels kept, long hash, boolean isRegular, boolean hasReplica) {}
 
@@ -57,7 +58,7 @@ final class PointLabels {
       utf8 = name.getBytes(UTF_8);
       label = areLabels ? name : AttributeNaming.label(name);
       hash = LabelHash.ofName(label);
-      isReplica = areLabels && ReplicaLabels.NAMES.contains(label);
+      isReplica = areLabels && PrometheusReplica.NAMES.contains(label);
       isKept = request.kept().contains(label) && (!isReplica || isRequested());
       isKeptByOriginalName =
           !name.equals(label)

@@ -10,7 +10,7 @@ import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.promql.DistinguishingLabels.Owner;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.wire.metric.ReplicaLabels;
+import io.heliograph.wire.metric.PrometheusReplica;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -110,8 +110,8 @@ final class SeriesGroups {
           || !series.haveSameSender(members[0], member)
           || !(series.haveSame(PartKind.ATTRIBUTES, members[0], member)
               || Arrays.equals(
-                  ReplicaLabels.without(series.attributes(members[0])),
-                  ReplicaLabels.without(series.attributes(member))))) {
+                  PrometheusReplica.without(series.attributes(members[0])),
+                  PrometheusReplica.without(series.attributes(member))))) {
         return false;
       }
     }
@@ -200,7 +200,7 @@ final class SeriesGroups {
     for (int member : members) {
       replicas
           .computeIfAbsent(
-              ReplicaLabels.valueIn(series.attributes(member)), _ -> IntStream.builder())
+              PrometheusReplica.valueIn(series.attributes(member)), _ -> IntStream.builder())
           .add(member);
     }
     return replicas.values().stream().map(one -> one.build().toArray()).toList();

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The external label in which the replicas of a Prometheus server differ. */
-public final class ReplicaLabels {
+public final class PrometheusReplica {
 
   /** The name under which remote write stores the label of {@code metrics.ha-replica-label}. */
   public static final String STORED = "__replica__";
@@ -14,7 +14,7 @@ public final class ReplicaLabels {
   /** The default of the Prometheus Operator, and that of Mimir. */
   public static final List<String> NAMES = List.of("prometheus_replica", STORED);
 
-  private ReplicaLabels() {}
+  private PrometheusReplica() {}
 
   /** The replica in an OTLP KeyValueList; empty if there is none. */
   public static String valueIn(byte[] list) {
