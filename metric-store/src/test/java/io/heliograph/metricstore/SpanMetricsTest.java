@@ -596,6 +596,34 @@ class SpanMetricsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1, 012", "1, 201", "1, 021", "4, 012", "4, 201", "4, 021", "4, 102", "4, 210"})
+  void traceWithTwoRoots_hasTheWeightOfTheHeavier_inAnyOrder(String lighter, String order) {
+    Span.SpanKind server = Span.SpanKind.SPAN_KIND_SERVER;
+    Span.Builder query = named(Span.SpanKind.SPAN_KIND_CLIENT, 3, 1, "db.system", "redis");
+    List<Runnable> exports =
+        List.of(
+            () -> send("light", named(server, 1, 0, "SampleRate", lighter)),
+            () -> send("heavy", named(server, 2, 0, "SampleRate", "10")),
+            () -> send("cart", query));
+    for (int i = 0; i < order.length(); i++) {
+      exports.get(order.charAt(i) - '0').run();
+      passSteps(3);
+      restart();
+    }
+    passSteps(5);
+
+    assertThat(nonZero("traces_spanmetrics_calls"))
+        .containsExactlyInAnyOrder(
+            "service=light UNSET } @10 " + lighter,
+            "service=heavy UNSET } @10 10",
+            "service=cart UNSET } @10 10");
+    assertThat(nonZero("traces_service_graph_request"))
+        .containsExactlyInAnyOrder(
+            "client=light server=cart } @10 10",
+            "client=cart connection_type=database server=redis } @10 10");
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {0, 3})
   void samplingSums_reachOnlyDetection_alsoFromALateRoot(int steps) {
     Span.SpanKind server = Span.SpanKind.SPAN_KIND_SERVER;

@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
  * example, a callee's span adds 1 to its operation. Its root arrives 5 s later with the weight 10,
  * and the same addition is repeated with the missing 9, at the span's own time.
  *
+ * <p>A broken trace has several roots, of which the {@linkplain RootWeight#heavier heavier} holds.
+ * If a second root arrives with the weight 50, the addition is repeated with the missing 40.
+ *
  * <p>Most tenants have no such roots, and must not pay for this. Spans are remembered only among a
- * tenant's first ones, and once it has shown that it needs this. Confined to the second stage of
- * the {@link CountingPipeline}.
+ * tenant's first ones, and once it has shown that it needs this. The same decides whether they are
+ * remembered after their first root. Confined to the second stage of the {@link CountingPipeline}.
  */
 final class RootWeights {
 
@@ -52,7 +55,7 @@ final class RootWeights {
    * A span that may inherit a weight. It stays after its root, because its call may be paired
    * later.
    *
-   * @param additions those that wait for the root
+   * @param additions those that wait for a root
    */
   private record Heir(
       Trace trace, long key, long startUnixNanos, double threshold, List<Addition> additions) {}
@@ -68,6 +71,9 @@ final class RootWeights {
 
   /** Whether a span has inherited a weight, or a root has stated one in an attribute. */
   private boolean isNeeded;
+
+  /** Whether a trace has had roots with different weights. */
+  private boolean hasSeveralRoots;
 
   private long sizeBytes;
 
@@ -96,17 +102,24 @@ final class RootWeights {
     return isNeeded || firstSpansLeft > 0;
   }
 
+  private boolean awaitsSecondRoot() {
+    return hasSeveralRoots || firstSpansLeft > 0;
+  }
+
   private void takeRoot(CountedSpan span) {
-    isNeeded |= span.weight() > Math.max(1, span.threshold());
     Trace trace = trace(span);
-    if (trace.root == null) {
-      trace.root = new RootWeight(span.startUnixNanos(), span.weight(), span.threshold());
+    RootWeight earlier = trace.root;
+    RootWeight root = new RootWeight(span.startUnixNanos(), span.weight(), span.threshold());
+    hasSeveralRoots |= earlier != null && earlier.weight() != root.weight();
+    isNeeded |= hasSeveralRoots || span.weight() > Math.max(1, span.threshold());
+    trace.root = earlier == null ? root : earlier.heavier(root);
+    if (!trace.root.equals(earlier)) {
       for (Heir heir : trace.heirs) {
-        for (Addition waiting : heir.additions) {
-          sizeBytes -= waiting.sizeBytes();
-          add(heir, waiting);
+        heir.additions.forEach(made -> repeat(heir, made, earlier));
+        if (!awaitsSecondRoot()) {
+          sizeBytes -= sizeBytes(heir);
+          heir.additions.clear();
         }
-        heir.additions.clear();
       }
     }
   }
@@ -115,7 +128,7 @@ final class RootWeights {
     Trace trace = remembers() ? trace(span) : traces.get(span.key(0));
     RootWeight root = trace == null ? null : trace.root;
     boolean mayInherit =
-        root == null
+        (root == null || awaitsSecondRoot())
             ? remembers()
             : root.of(span.startUnixNanos(), span.weight(), span.threshold()) > span.weight();
     if (trace != null && mayInherit) {
@@ -154,17 +167,26 @@ final class RootWeights {
   }
 
   private void add(Heir heir, Addition made) {
-    RootWeight root = heir.trace.root;
-    if (root == null) {
+    if (heir.trace.root == null || awaitsSecondRoot()) {
       heir.additions.add(made);
       sizeBytes += made.sizeBytes();
-      return;
     }
-    double missing = root.of(heir.startUnixNanos, made.weight(), heir.threshold) - made.weight();
+    repeat(heir, made, null);
+  }
+
+  /** Adds the weight that an addition lacks, if it has counted with that of an earlier root. */
+  private void repeat(Heir heir, Addition made, @Nullable RootWeight earlier) {
+    double missing = weight(heir, made, heir.trace.root) - weight(heir, made, earlier);
     if (missing > 0) {
       isNeeded = true;
       made.repeat(missing, steps);
     }
+  }
+
+  private static double weight(Heir heir, Addition made, @Nullable RootWeight root) {
+    return root == null
+        ? made.weight()
+        : root.of(heir.startUnixNanos, made.weight(), heir.threshold);
   }
 
   private void trim(SpanCapacity capacity) {
@@ -214,7 +236,7 @@ final class RootWeights {
 
   void encode(ByteOutput out) {
     out.varint(firstSpansLeft);
-    out.u8(isNeeded ? 1 : 0);
+    out.u8(hasSeveralRoots ? 2 : isNeeded ? 1 : 0);
     out.varint(traces.size());
     traces.forEach((key, trace) -> {
       out.u64(key);
@@ -238,7 +260,9 @@ final class RootWeights {
 
   void decode(ByteInput in) {
     firstSpansLeft = in.size("first spans", FIRST_SPANS);
-    isNeeded = in.u8() != 0;
+    int need = in.u8();
+    isNeeded = need > 0;
+    hasSeveralRoots = need > 1;
     for (int remaining = in.count(); remaining > 0; remaining--) {
       long key = in.u64();
       Trace trace = new Trace(interval - in.varint());
