@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
@@ -49,6 +50,7 @@ final class EarlierExports {
   private static final int WITNESSES_MAX = 32;
 
   private static final int SIBLING_BYTES = 64;
+  private static final byte[] NO_PART = {};
 
   /**
    * A row of a counter of the resource.
@@ -71,10 +73,18 @@ final class EarlierExports {
   private final IdentityHashMap<ReadSource, LongMap> resourcesByHash = new IdentityHashMap<>();
 
   /** Series are read in the order of their metrics and resources, so one entry suffices. */
-  private Key key = new Key(-1, new byte[0], new byte[0], false);
+  private Key key = new Key(-1, NO_PART, NO_PART, false);
 
   private final List<Sibling> siblings = new ArrayList<>();
   private final Map<Sibling, List<long[]>> timesOfSiblings = new HashMap<>();
+
+  /**
+   * The times and start times without a result. All series of a restarted process have the same.
+   */
+  private final Set<List<Long>> failed = new HashSet<>();
+
+  /** The time of the oldest point, by a key without a metric. */
+  private final Map<Key, Long> oldestTimes = new HashMap<>();
 
   /** The rows of the series that {@link #find} is testing. */
   private List<Sibling> witness = List.of();
@@ -86,22 +96,38 @@ final class EarlierExports {
 
   /** See {@link SeriesScan.Reader#exportBefore}. */
   long before(SelectedSeries series, long unixNanos, long startUnixNanos) {
+    if (!mayFollowExport(series, unixNanos)) {
+      return NONE;
+    }
+    SeriesParts parts = series.parts();
+    load(new Key(source(series, unixNanos), parts.resource(), parts.metric(), startUnixNanos != 0));
+    List<Long> times = List.of(unixNanos, startUnixNanos);
+    long export = failed.contains(times) ? NONE : find(unixNanos, startUnixNanos);
+    if (export == NONE) {
+      failed.add(times);
+    }
+    return export;
+  }
+
+  /** Whether the resource has an older point. Most new series belong to a new resource. */
+  boolean mayFollowExport(SelectedSeries series, long unixNanos) {
+    Key resource =
+        new Key(source(series, unixNanos), series.part(PartKind.RESOURCE), NO_PART, false);
+    return resource.source >= 0
+        && oldestTimes.computeIfAbsent(resource, this::oldestTime) < unixNanos - EXPORT_NANOS;
+  }
+
+  /** The number of the source that has a point; -1 if there is none. */
+  private int source(SelectedSeries series, long unixNanos) {
     for (int place = 0; place < series.placeCount(); place++) {
       ReadSource source = session.sources().get(series.sourceAt(place));
       int row = series.rowAt(place);
       if (source.firstTime(row) < unixNanos + NANOS_PER_MILLI
           && source.lastTime(row) >= unixNanos) {
-        SeriesParts parts = series.parts();
-        Key wanted =
-            new Key(series.sourceAt(place), parts.resource(), parts.metric(), startUnixNanos != 0);
-        if (!wanted.equals(key) && !isOlderThan(wanted, unixNanos - EXPORT_NANOS)) {
-          return NONE;
-        }
-        load(wanted);
-        return find(unixNanos, startUnixNanos);
+        return series.sourceAt(place);
       }
     }
-    return NONE;
+    return -1;
   }
 
   /** The rows of the witness of the export that was just found. */
@@ -200,15 +226,22 @@ final class EarlierExports {
     return false;
   }
 
-  /** Whether the resource has an older point. Most new series belong to a new resource. */
-  private boolean isOlderThan(Key wanted, long time) {
-    boolean[] isFound = {false};
+  private long oldestTime(Key wanted) {
+    memory.reserve(SIBLING_BYTES);
+    LongSummaryStatistics times = new LongSummaryStatistics();
     forEachSource(
         wanted,
-        (source, index, resource) ->
-            isFound[0] |=
-                index.anySeries(PartKind.RESOURCE, resource, row -> source.firstTime(row) < time));
-    return isFound[0];
+        (source, index, resource) -> {
+          var _ =
+              index.anySeries(
+                  PartKind.RESOURCE,
+                  resource,
+                  row -> {
+                    times.accept(source.firstTime(row));
+                    return false;
+                  });
+        });
+    return times.getMin();
   }
 
   private void load(Key wanted) {
@@ -216,6 +249,7 @@ final class EarlierExports {
       key = wanted;
       memory.release((long) SIBLING_BYTES * siblings.size());
       siblings.clear();
+      failed.clear();
       timesOfSiblings.clear();
       forEachSource(wanted, this::addSiblings);
       memory.reserve((long) SIBLING_BYTES * siblings.size());

@@ -9,6 +9,7 @@ import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,9 +109,9 @@ public final class SeriesCopier {
     for (int i = 0; i < points.size(); i++) {
       long start = points.startUnixNanos(i);
       long time = points.timeUnixNanos(i);
-      long interval = i + 1 < points.size() ? points.timeUnixNanos(i + 1) - time : 0;
       if ((i == 0 || points.timeUnixNanos(i - 1) < start)
-          && time - interval > Math.max(start, session.startUnixNanos())) {
+          && time > start
+          && !session.points().beginsIn(series, new TimeRange(start, time))) {
         if (series.parts().metricMessage().isDelta()) {
           return;
         }

@@ -359,15 +359,29 @@ public final class SeriesScan implements AutoCloseable {
      * @return 0 if the scan's range has no such export
      */
     public long exportBefore(SelectedSeries series, long unixNanos, long startUnixNanos) {
-      if (exports == null) {
-        exports = new EarlierExports(forkedSession, memory);
-      }
       try {
-        return exports.before(series, unixNanos, startUnixNanos);
+        return exports().before(series, unixNanos, startUnixNanos);
       } catch (CorruptFileException e) {
         forkedSession.warnings().corrupt(e);
         return EarlierExports.NONE;
       }
+    }
+
+    /** A condition of {@link #exportBefore} that reads only the indexes. */
+    public boolean mayFollowExport(SelectedSeries series, long unixNanos) {
+      try {
+        return exports().mayFollowExport(series, unixNanos);
+      } catch (CorruptFileException e) {
+        forkedSession.warnings().corrupt(e);
+        return false;
+      }
+    }
+
+    private EarlierExports exports() {
+      if (exports == null) {
+        exports = new EarlierExports(forkedSession, memory);
+      }
+      return exports;
     }
 
     /**

@@ -140,7 +140,7 @@ final class RangeSelection {
             labels,
             Optional.empty(),
             Optional.of(context.keptLabels(matrix.series())),
-            true);
+            bounds.before() + bounds.range() + bounds.after());
     if (bounds.ends() == RangeEnds.PLAIN) {
       range = range.inSteps(steps.interval(), bounds.range());
     }

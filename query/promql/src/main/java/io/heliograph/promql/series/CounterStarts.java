@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Corrects the start times of a counter. Each <em>run</em> of samples with one start time gets one
- * new start time. Times are Unix milliseconds.
+ * new start time. A run also ends at a gap of {@link #history}. Times are Unix milliseconds.
  */
-@FunctionalInterface
 public interface CounterStarts {
 
   /**
@@ -19,10 +18,12 @@ public interface CounterStarts {
    *
    * @param start its stored start time; 0 if unknown
    * @param time the time of its first sample
-   * @param interval the distance from that sample to the next one; 0 if there is none
    * @param value the first sample, or its count if it is a histogram
    */
-  long of(long start, long time, long interval, double value);
+  long of(long start, long time, double value);
+
+  /** A sample that is this old has no effect on the start time of a later one. */
+  long history();
 
   /** Returns the series with corrected start times, or itself if none has changed. */
   @SuppressWarnings("ReferenceEquality") // Nearly all series are unchanged, and need no copy.
@@ -45,9 +46,8 @@ public interface CounterStarts {
     if (size == 0) {
       return floats;
     }
-    if (floats.hasOneStart()) {
-      long interval = size > 1 ? floats.time(1) - floats.time(0) : 0;
-      long start = of(floats.startTime(0), floats.time(0), interval, floats.value(0));
+    if (floats.hasOneStart() && floats.time(size - 1) - floats.time(0) < history()) {
+      long start = of(floats.startTime(0), floats.time(0), floats.value(0));
       return start == floats.startTime(0) ? floats : floats.withStartTime(start);
     }
     long[] starts = corrected(size, floats::startTime, floats::time, floats::value);
@@ -75,9 +75,10 @@ public interface CounterStarts {
     long start = 0;
     for (int i = 0; i < summaries.size(); i++) {
       SampleSummary one = summaries.get(i);
-      if (i == 0 || one.startTime() != summaries.get(i - 1).startTime()) {
-        long interval = (one.lastTime() - one.firstTime()) / Math.max(1, one.count() - 1);
-        start = of(one.startTime(), one.firstTime(), interval, one.first());
+      if (i == 0
+          || one.startTime() != summaries.get(i - 1).startTime()
+          || one.firstTime() - summaries.get(i - 1).lastTime() >= history()) {
+        start = of(one.startTime(), one.firstTime(), one.first());
       }
       if (start != one.startTime()) {
         result = result instanceof ArrayList ? result : new ArrayList<>(summaries);
@@ -93,13 +94,15 @@ public interface CounterStarts {
     long[] result = null;
     long stored = -1;
     long start = 0;
+    long history = history();
     for (int i = 0; i < size; i++) {
-      if (starts.applyAsLong(i) != stored && !Staleness.isMarker(values.applyAsDouble(i))) {
+      long time = times.applyAsLong(i);
+      boolean continues = i > 0 && time - times.applyAsLong(i - 1) < history;
+      if ((starts.applyAsLong(i) != stored || !continues)
+          && !Staleness.isMarker(values.applyAsDouble(i))) {
         stored = starts.applyAsLong(i);
-        long time = times.applyAsLong(i);
-        long interval = i + 1 < size ? times.applyAsLong(i + 1) - time : 0;
-        boolean overlaps = i > 0 && times.applyAsLong(i - 1) > stored;
-        start = overlaps ? stored : of(stored, time, interval, values.applyAsDouble(i));
+        boolean overlaps = continues && times.applyAsLong(i - 1) >= stored;
+        start = overlaps ? stored : of(stored, time, values.applyAsDouble(i));
         if (start != stored && result == null) {
           result = new long[size];
           Arrays.setAll(result, starts);

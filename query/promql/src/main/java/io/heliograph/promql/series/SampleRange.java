@@ -13,7 +13,7 @@ import java.util.Set;
  *     normally hides
  * @param gaps present if the source may omit the samples between the ranges of the steps
  * @param kept present if the source may omit labels
- * @param needsStarts whether the query may depend on the start times of counters
+ * @param window the length of the samples that one step reads; 0 if it ignores start times
  */
 public record SampleRange(
     long from,
@@ -22,7 +22,7 @@ public record SampleRange(
     Set<String> labels,
     Optional<Gaps> gaps,
     Optional<KeptLabels> kept,
-    boolean needsStarts) {
+    long window) {
 
   public SampleRange {
     labels = Set.copyOf(labels);
@@ -31,17 +31,17 @@ public record SampleRange(
   /** A range of individual samples, without summaries. */
   public static SampleRange of(long from, long to) {
     return new SampleRange(
-        from, to, Optional.empty(), Set.of(), Optional.empty(), Optional.empty(), false);
+        from, to, Optional.empty(), Set.of(), Optional.empty(), Optional.empty(), 0);
   }
 
   /** Returns the same range with the given label names. */
   public SampleRange with(Set<String> names) {
-    return new SampleRange(from, to, summaries, names, gaps, kept, needsStarts);
+    return new SampleRange(from, to, summaries, names, gaps, kept, window);
   }
 
   /** Returns the same range for a query that needs only some labels. */
   public SampleRange keeping(KeptLabels needed) {
-    return new SampleRange(from, to, summaries, labels, gaps, Optional.of(needed), needsStarts);
+    return new SampleRange(from, to, summaries, labels, gaps, Optional.of(needed), window);
   }
 
   /**
@@ -51,7 +51,7 @@ public record SampleRange(
   public SampleRange inSteps(long interval, long length) {
     return length <= interval / 2
         ? new SampleRange(
-            from, to, summaries, labels, Optional.of(new Gaps(interval, length)), kept, needsStarts)
+            from, to, summaries, labels, Optional.of(new Gaps(interval, length)), kept, window)
         : this;
   }
 

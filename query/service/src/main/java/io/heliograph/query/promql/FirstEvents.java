@@ -15,6 +15,7 @@ import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +35,13 @@ import org.jspecify.annotations.Nullable;
  * rate} treats it as any counter that starts within the range. The absence proves nothing if the
  * series had points before, or if a limit, a deletion or a retention rule may have removed it.
  *
- * <p>A start time matters only to ranges that contain it, so the earlier export is always in the
- * range that the query reads anyway.
+ * <p>A step must have the same value in every query, so the decision depends only on the points of
+ * the {@link #history} before the value. A query from 10:03 has only some of them, and opens a
+ * second scan that begins a day earlier.
  */
 final class FirstEvents implements AutoCloseable {
 
-  /** How far before the query's range a series' own points are looked for. */
-  private static final Duration HISTORY = Duration.ofDays(1);
+  private static final Duration HISTORY_MIN = Duration.ofDays(1);
 
   /**
    * An exporter can begin to expose an old counter of another system, such as the calls of a
@@ -50,27 +51,36 @@ final class FirstEvents implements AutoCloseable {
   private static final double FIRST_VALUE_MAX = 1_000;
 
   private final OwnedSeries owned;
+  private final StoredMetrics store;
   private final StoreSelector selector;
   private final SampleRange range;
 
+  /** Covers a step's window, because a new start time between two of its samples is a reset. */
+  private final long history;
+
   /** Opened on demand, because few queries have a new series. Guarded by this. */
-  private @Nullable SeriesScan history;
+  private @Nullable SeriesScan earlier;
 
   private Map<SeriesId, SelectedSeries> earlierSeries = Map.of();
 
-  FirstEvents(OwnedSeries owned, StoreSelector selector, SampleRange range) {
+  FirstEvents(OwnedSeries owned, StoredMetrics store, StoreSelector selector, SampleRange range) {
     this.owned = owned;
+    this.store = store;
     this.selector = selector;
     this.range = range;
+    this.history = Math.max(HISTORY_MIN.toMillis(), range.window());
   }
 
   /** The start times of the group that one thread is reading. */
-  final class OfGroup implements CounterStarts {
+  final class OfGroup implements CounterStarts, AutoCloseable {
 
     private final SeriesGroups groups;
     private final SeriesScan.Reader reader;
+    private SeriesScan.@Nullable Reader earlierReader;
     private int group;
+    private @Nullable Metric metric;
     private String metricName = "";
+    private boolean isCounter;
 
     /** The parts of a histogram have the same times, and so the same result. */
     private long knownTime;
@@ -84,18 +94,25 @@ final class FirstEvents implements AutoCloseable {
 
     /** Corrects a series that a metric of a group has given. */
     StoredSeries applyTo(StoredSeries series, int ofGroup, Metric ofMetric) {
-      if (ofGroup != group || !ofMetric.name().equals(metricName)) {
-        group = ofGroup;
+      if (!ofMetric.equals(metric)) {
+        metric = ofMetric;
         metricName = ofMetric.name();
+        isCounter = isCounter(ofMetric);
         knownTime = 0;
       }
-      return applyTo(series);
+      knownTime = ofGroup == group ? knownTime : 0;
+      group = ofGroup;
+      return isCounter ? applyTo(series) : series;
     }
 
     @Override
-    public long of(long start, long time, long interval, double value) {
-      boolean mayFollowExport = time - interval > Math.max(start, range.from() - 1);
-      if (!mayFollowExport || !(value > 0) || (start == 0 && value > FIRST_VALUE_MAX)) {
+    public long history() {
+      return history;
+    }
+
+    @Override
+    public long of(long start, long time, double value) {
+      if (time <= start || !(value > 0) || (start == 0 && value > FIRST_VALUE_MAX)) {
         return start;
       }
       if (time != knownTime) {
@@ -106,32 +123,52 @@ final class FirstEvents implements AutoCloseable {
     }
 
     private long find(long start, long time) {
-      int[] positions =
-          Arrays.stream(groups.order().members(group))
-              .filter(one -> groups.series().metric(one).metric().name().equals(metricName))
-              .toArray();
-      int first = positions[0];
-      Metric metric = groups.series().metric(first).metric();
-      if (!isCounter(metric)
-          || (start == 0 && groups.series().targets()[first].get("instance").isEmpty())) {
+      TimeRange before = StoreSeries.times(Math.max(start, time - history + 1), time - 1);
+      LabeledSeries all = groups.series();
+      List<SelectedSeries> members = new ArrayList<>(1);
+      for (int one : groups.order().members(group)) {
+        if (all.metric(one).metric().name().equals(metricName)) {
+          members.add(all.selection().get(one));
+          if (reader.beginsIn(members.getLast(), before)
+              || (start == 0 && all.targets()[one].get("instance").isEmpty())) {
+            return start;
+          }
+        }
+      }
+      // A start time matters only to the steps that contain it.
+      if (members.stream().noneMatch(one -> reader.mayFollowExport(one, before.endUnixNanos()))) {
         return start;
       }
-      List<SelectedSeries> members =
-          Arrays.stream(positions).mapToObj(groups.series().selection()::get).toList();
-      TimeRange before = new TimeRange(MILLISECONDS.toNanos(start), MILLISECONDS.toNanos(time));
-      if (members.stream().anyMatch(series -> reader.beginsIn(series, before))) {
-        return start;
+      if (time - history >= range.from()) {
+        return find(reader, members, start, before);
       }
+      earlierReader = earlierReader == null ? earlier().reader() : earlierReader;
+      List<SelectedSeries> known =
+          members.stream()
+              .map(one -> earlierSeries.get(one.id()))
+              .filter(Objects::nonNull)
+              .toList();
+      return find(earlierReader, known, start, before);
+    }
+
+    private long find(
+        SeriesScan.Reader in, List<SelectedSeries> members, long start, TimeRange before) {
       for (SelectedSeries series : members) {
-        long export = reader.exportBefore(series, before.endUnixNanos(), before.startUnixNanos());
+        long export = in.exportBefore(series, before.endUnixNanos(), MILLISECONDS.toNanos(start));
         if (export != 0
-            && !mayBeRemoved(metric, new TimeRange(export, before.endUnixNanos()))
-            && members.stream().noneMatch(one -> hasPoint(reader, one, before))
-            && !hasHistory(members, before)) {
+            && !mayBeRemoved(metricName, new TimeRange(export, before.endUnixNanos()))
+            && members.stream().noneMatch(one -> hasPoint(in, one, before))) {
           return NANOSECONDS.toMillis(export);
         }
       }
       return start;
+    }
+
+    @Override
+    public void close() {
+      if (earlierReader != null) {
+        earlierReader.close();
+      }
     }
   }
 
@@ -143,10 +180,8 @@ final class FirstEvents implements AutoCloseable {
             && PrometheusOrigin.of(metric).isNamed());
   }
 
-  private boolean mayBeRemoved(Metric metric, TimeRange times) {
-    StoredMetrics store = owned.shard().metrics();
-    String tenant = owned.call().tenant();
-    return store.mayLackSeries(tenant, metric.name(), times)
+  private boolean mayBeRemoved(String metric, TimeRange times) {
+    return owned.shard().metrics().mayLackSeries(owned.call().tenant(), metric, times)
         || ThinnedSelection.of(owned.shard(), owned.call(), selector, times).isPresent();
   }
 
@@ -155,24 +190,20 @@ final class FirstEvents implements AutoCloseable {
     reader.times(
         series,
         times -> {
-          int found = Arrays.binarySearch(times, in.startUnixNanos() + MILLISECONDS.toNanos(1));
+          int found = Arrays.binarySearch(times, in.startUnixNanos());
           int next = found < 0 ? -found - 1 : found;
           isFound[0] |= next < times.length && times[next] < in.endUnixNanos();
         });
     return isFound[0];
   }
 
-  /** Whether a series may have a point in {@code times} that precedes the query's range. */
-  private synchronized boolean hasHistory(List<SelectedSeries> members, TimeRange times) {
-    TimeRange earlier = StoreSeries.times(range.from() - HISTORY.toMillis(), range.from() - 1);
-    if (times.startUnixNanos() >= earlier.endUnixNanos()
-        || times.endUnixNanos() - HISTORY.toNanos() >= earlier.endUnixNanos()) {
-      return false;
-    }
-    if (history == null) {
-      history = owned.survey(owned.shard().metrics(), earlier);
+  /** The scan that has the history of the values near the start of the range. */
+  private synchronized SeriesScan earlier() {
+    if (earlier == null) {
+      long end = Math.min(range.to(), range.from() + history);
+      earlier = owned.survey(store, StoreSeries.times(range.from() - history, end));
       earlierSeries =
-          history.select(
+          earlier.select(
               selector.cachedSeries(),
               FirstEvents.class,
               (selection, memory) -> {
@@ -182,20 +213,13 @@ final class FirstEvents implements AutoCloseable {
                 return byId;
               });
     }
-    List<SelectedSeries> known =
-        members.stream().map(one -> earlierSeries.get(one.id())).filter(Objects::nonNull).toList();
-    if (known.isEmpty()) {
-      return false;
-    }
-    try (SeriesScan.Reader reader = history.reader()) {
-      return known.stream().anyMatch(series -> hasPoint(reader, series, times));
-    }
+    return earlier;
   }
 
   @Override
   public synchronized void close() {
-    if (history != null) {
-      history.close();
+    if (earlier != null) {
+      earlier.close();
     }
   }
 }

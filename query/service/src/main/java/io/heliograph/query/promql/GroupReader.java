@@ -185,7 +185,7 @@ final class GroupReader implements AutoCloseable {
     if (HostCounters.countsSinceBoot(metric)) {
       return series.withoutStartTimes();
     }
-    return range.needsStarts() && !series.areDeltas()
+    return range.window() > 0 && !series.areDeltas()
         ? starts.applyTo(series, group, metric)
         : series;
   }
@@ -267,6 +267,7 @@ final class GroupReader implements AutoCloseable {
 
   @Override
   public void close() {
+    starts.close();
     reader.close();
   }
 }

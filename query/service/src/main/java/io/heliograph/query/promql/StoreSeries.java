@@ -131,7 +131,7 @@ final class StoreSeries implements SeriesSource {
     StoredMetrics store =
         SelectorCopyRequest.open(owned.in(times), selector, times, CopyDetail.POINTS);
     try (SeriesScan scan = owned.scan(store, times);
-        FirstEvents firstEvents = new FirstEvents(owned, selector, range)) {
+        FirstEvents firstEvents = new FirstEvents(owned, store, selector, range)) {
       read(scan, firstEvents, selector, range, steps, batches);
       if (selector.wantsTargetInfo()) {
         new TargetInfo(scan, selector, range)

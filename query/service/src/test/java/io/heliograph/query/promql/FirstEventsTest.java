@@ -15,6 +15,7 @@ import io.opentelemetry.proto.metrics.v1.Histogram;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -83,20 +84,66 @@ class FirstEventsTest {
   void step_hasTheSameValueInEveryRange() {
     send(START, 1800, 0, 7, "200");
     send(START, 600, 0, 50, "500");
-    String query = "sum(increase(" + ERRORS + "[3m])) or vector(0)";
 
-    StepValues values =
-        queries
-            .runQuery(
-                query,
-                EvaluationSteps.between(nanos(900) / 1_000_000, nanos(0) / 1_000_000, 20_000))
-            .getFirst()
-            .values();
+    assertSameInEveryRange("3m", 900, 20);
+  }
 
+  /** Compares each step of a range query with an instant query. */
+  private void assertSameInEveryRange(String window, long first, long interval) {
+    String query = "sum(increase(%s[%s])) or vector(0)".formatted(ERRORS, window);
+    EvaluationSteps steps =
+        EvaluationSteps.between(nanos(first) / 1_000_000, nanos(0) / 1_000_000, 1_000 * interval);
+    StepValues values = queries.runQuery(query, steps).getFirst().values();
     for (int step = 0; step < values.steps(); step++) {
-      assertThat(queries.runQuery(query, 900 - 20L * step).get("{}"))
+      long ago = first - interval * step;
+      assertThat(queries.runQuery(query, ago).get("{}"))
+          .as("%s, %d s ago", window, ago)
           .isEqualTo(values.floatAt(step));
     }
+  }
+
+  @Test
+  void firstValue_countsInEveryRange_ifTheNextExportsAreLost() {
+    send(START, 1800, 0, 7, "200");
+    send(START, 600, 600, 50, "500");
+    send(START, 360, 0, 50, "500");
+
+    assertSameInEveryRange("6m", 900, 20);
+    assertThat(value("increase(" + ERRORS + "[6m] offset 6m)")).isEqualTo(50);
+  }
+
+  @Test
+  void firstValue_countsInEveryRange_ifTheStepsAreFarApart() {
+    send(1500, 1440, 0, 7, "200");
+    send(1500, 1200, 0, 50, "500");
+
+    assertSameInEveryRange("2m", 2400, 1200);
+  }
+
+  @Test
+  void firstValue_countsInEveryRange_ifItsWitnessBeginsAGeneration() {
+    queries.send(PROCESS, counter("other", points(START, 1800, 420, 7, "")));
+    queries.pass(Duration.ofHours(2));
+    queries.send(PROCESS, counter("other", points(START, 360, 0, 7, "")));
+    send(START, 300, 0, 50, "500");
+
+    assertSameInEveryRange("2m", 900, 20);
+    assertThat(value("increase(" + ERRORS + "[2m] offset 280s)")).isEqualTo(50);
+  }
+
+  @Test
+  void seriesThatReturnsAfterADay_hasTheSameValueInEveryRange() {
+    long day = Duration.ofDays(1).toSeconds();
+    send(UNKNOWN, day + 3600, day + 3000, 30, "500");
+    queries.pass(Duration.ofHours(2));
+    send(UNKNOWN, 1800, 0, 7, "200");
+    send(UNKNOWN, 120, 0, 50, "500");
+
+    assertSameInEveryRange("5m", day + 3600, 1800);
+    assertSameInEveryRange("2h", day + 3600, 3600);
+    assertSameInEveryRange("1470m", 7200, 3600);
+    assertThat(value("increase(" + ERRORS + "[5m])")).isEqualTo(50);
+    assertThat(value("increase(" + ERRORS + "[2d] anchored)")).as("no reset").isEqualTo(20);
   }
 
   @Test

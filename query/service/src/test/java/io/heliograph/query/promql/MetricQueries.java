@@ -37,6 +37,7 @@ import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.Sum;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,8 @@ final class MetricQueries implements AutoCloseable {
 
   private static final Instant NOW = Instant.parse("2026-03-04T00:30:00Z");
   static final String TENANT = "t";
+
+  private long receivedUnixNanos = nanos(0);
 
   final MetricStore store =
       MetricStore.open(
@@ -132,7 +135,18 @@ final class MetricQueries implements AutoCloseable {
     byte[] bytes = data.build().toByteArray();
     apply(
         new IngestFrame(
-            Signal.METRICS, TENANT, nanos(0), IngestFrame.OTLP_PROTOBUF, bytes, 0, bytes.length));
+            Signal.METRICS,
+            TENANT,
+            receivedUnixNanos,
+            IngestFrame.OTLP_PROTOBUF,
+            bytes,
+            0,
+            bytes.length));
+  }
+
+  /** Later metrics arrive that much later. */
+  void pass(Duration time) {
+    receivedUnixNanos += time.toNanos();
   }
 
   /** Deletes the older points of the series with an attribute. */
