@@ -89,6 +89,14 @@ public final class BucketCounts {
     return isEmpty() ? this : new BucketCounts(first, mapped);
   }
 
+  /** The greater count of each bucket. */
+  BucketCounts atLeast(BucketCounts other) {
+    int from = Math.min(first, other.first);
+    double[] greater = new double[Math.max(end(), other.end()) - from];
+    Arrays.setAll(greater, i -> Math.max(at(from + i), other.at(from + i)));
+    return new BucketCounts(from, greater);
+  }
+
   /** Moves each count to the bucket given by {@code mapping}, which must preserve order. */
   BucketCounts regrouped(IntUnaryOperator mapping) {
     CompensatedCounts regrouped = new CompensatedCounts();

@@ -93,6 +93,19 @@ public record FloatHistogram(
         isNegated ? CounterResetHint.GAUGE : resetHint);
   }
 
+  /** Raises each bucket, and the sum, to that of another histogram with the same schema. */
+  public FloatHistogram atLeast(FloatHistogram other) {
+    if (!schema.equals(other.schema) || !isResetSince(other)) {
+      return this;
+    }
+    BucketCounts below = negative.atLeast(other.negative);
+    BucketCounts above = positive.atLeast(other.positive);
+    ZeroBucket around = zero.count() < other.zero.count() ? other.zero : zero;
+    double all = below.sumUpTo(below.end()) + around.count() + above.sumUpTo(above.end());
+    return new FloatHistogram(
+        schema, around, below, above, all, Math.max(sum, other.sum), resetHint);
+  }
+
   private FloatHistogram withBuckets(BucketCounts newNegative, BucketCounts newPositive) {
     return new FloatHistogram(schema, zero, newNegative, newPositive, count, sum, resetHint);
   }

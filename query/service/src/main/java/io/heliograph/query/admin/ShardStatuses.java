@@ -48,6 +48,11 @@ public final class ShardStatuses {
     this.targets = new LargestTargets(shards.local().metrics(), budgets);
   }
 
+  /** Whether other servers may respond at this server's address. */
+  public boolean hasPeers(String tenant) {
+    return server.of(tenant).getCluster().getServersCount() > 1;
+  }
+
   /** A scoped caller gets only the addresses, and the totals and times of the stores. */
   public GetStatusResponse of(Call call) {
     if (call.scope().isAll()) {

@@ -68,6 +68,7 @@ public final class MetricApi implements BindableService {
   private final Metrics metrics;
   private final CallRunner calls;
   private final CachedPromql promql;
+  private final RunningTotals totals;
   private final SeriesLists lists;
   private final ExemplarQueries exemplars;
 
@@ -75,6 +76,7 @@ public final class MetricApi implements BindableService {
     this.metrics = context.metrics();
     this.calls = context.calls();
     this.promql = context.promql();
+    this.totals = new RunningTotals(promql, new PeakTotals(context.status()));
     this.lists = new SeriesLists(metrics);
     this.exemplars = new ExemplarQueries(metrics);
   }
@@ -105,7 +107,7 @@ public final class MetricApi implements BindableService {
   private ReadSamplesResponse readSamples(Call call, ReadSamplesRequest request) {
     ReadSamplesResponse samples = new SampleReads(metrics).read(call, request);
     return request.getRunningTotals()
-        ? SampleReads.merge(List.of(new RunningTotals(promql).read(call, request), samples))
+        ? SampleReads.merge(List.of(totals.read(call, request), samples))
         : samples;
   }
 

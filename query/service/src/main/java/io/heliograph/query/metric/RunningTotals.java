@@ -44,9 +44,11 @@ final class RunningTotals {
   private static final long DAY_END_NANOS = Duration.ofSeconds(90).toNanos();
 
   private final CachedPromql promql;
+  private final PeakTotals peaks;
 
-  RunningTotals(CachedPromql promql) {
+  RunningTotals(CachedPromql promql, PeakTotals peaks) {
     this.promql = promql;
+    this.peaks = peaks;
   }
 
   /** The totals of the selected delta series at the end of the request's range. */
@@ -81,7 +83,8 @@ final class RunningTotals {
     totals.addAll(today);
     call.shards().readsFrom(() -> totals.isEmpty() ? request.getRange().getStartUnixNano() : day);
     warnings.removeIf(WarningKind.ANNOTATION::matches);
-    return SampleReads.response(totals, warnings);
+    ReadSamplesResponse sums = SampleReads.merge(List.of(SampleReads.response(totals, warnings)));
+    return peaks.hold(call, request.getSelectorsList(), day, sums);
   }
 
   /** {@code label_replace} restores the name that {@code sum_over_time} drops. */
