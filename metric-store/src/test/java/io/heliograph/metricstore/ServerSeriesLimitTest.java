@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The series limit of all tenants together, on a server whose heap holds 400 series. */
@@ -102,6 +104,39 @@ class ServerSeriesLimitTest {
     assertThat(store().totalSeries()).isEqualTo(LIMIT);
     assertThat(active("a")).containsExactly(LIMIT);
     assertThat(store().droppedPoints("a")).containsEntry("series_limit", 10L);
+  }
+
+  /**
+   * An ended generation with over 1.5 times the limit is sealed before the next one begins. So at
+   * most 3.5 times the limit are stored, which count as 1.75 times.
+   */
+  @Test
+  void prometheusPair_fitsTheBudgetOfTheDefaultPod() {
+    ProcessBudget pod = new ProcessBudget(990L << 20, 2);
+    int series = 5_000;
+    StoreHarness pair = new StoreHarness(MetricStoreConfig.DEFAULT, () -> files.path("/pair"));
+    for (String replica : List.of("monitoring/prometheus-k8s-0", "monitoring/prometheus-k8s-1")) {
+      Metric.Builder metric =
+          Metric.newBuilder()
+              .setName("container_cpu_usage_seconds_total")
+              .addMetadata(RandomMetrics.text("prometheus.series", "samples"));
+      for (int i = 0; i < series; i++) {
+        NumberDataPoint.Builder point = point("" + i % 50).toBuilder();
+        point.addAttributes(RandomMetrics.text("pod", "checkout-7d9f8c6b5d-" + i / 50));
+        point.addAttributes(RandomMetrics.text("prometheus_replica", replica));
+        Stream.of("container", "endpoint", "namespace", "node", "prometheus", "service")
+            .forEach(key -> point.addAttributes(RandomMetrics.text(key, "production-1")));
+        metric.getGaugeBuilder().addDataPoints(point);
+      }
+      pair.append(pair.frame("a", Points.data("shop", metric.build())));
+    }
+    pair.store().checkpoint();
+    long charged = pair.store().statistics().headBytes();
+    long bytesPerCounted = charged / pair.store().totalSeries();
+
+    long generations = SeriesCapacity.of(pod.heapBytes()).limit() * bytesPerCounted * 7 / 4;
+    assertThat(generations + 2 * pod.metricHeadBytes())
+        .isBetween(pod.memoryBytes() / 4, pod.memoryBytes() * 2 / 3);
   }
 
   @Test
