@@ -146,15 +146,15 @@ class LateDataRulesTest {
     assertThat(firingUntil(1_100, rule)).containsExactly(1_060L);
   }
 
-  @Test
-  void shortEpisode_firesLongEnoughToBeSent() {
-    RuleFixture.Live rule = start(above("logql", LINES.replace("1m", "5s"), 0, 5));
-    send(525);
+  @ParameterizedTest
+  @CsvSource({"logql, 995", "promql, 995", "promql, 1010"})
+  void eventThatOnlySkippedEvaluationsCover_fires(String language, long time) {
+    RuleFixture.Live rule = start(rule(language, 0));
+    now = 1_100;
+    server.at(now);
+    send(time);
 
-    for (long time = 1_005; time <= 1_025; time += 5) {
-      server.at(time);
-      assertThat(rule.evaluate()).hasSize(time < 1_025 ? 1 : 0);
-    }
+    assertThat(firingUntil(1_220, rule)).containsExactly(1_120L, 1_140L, 1_160L);
   }
 
   private static RuleGroup group(String language, String rules) {

@@ -139,8 +139,11 @@ class WindowedRulesTest {
     server.at(400);
     assertThat(any.evaluate()).containsExactly("firing 1.0");
     assertThat(many.evaluate()).isEmpty();
-    server.at(410);
-    assertThat(any.evaluate()).isEmpty();
+    // It fires for as long as a punctual alert, which is one window.
+    for (long now = 410; now <= 460; now += 10) {
+      server.at(now);
+      assertThat(any.evaluate()).hasSize(language.equals("traceql") && now < 460 ? 1 : 0);
+    }
   }
 
   /** The line arrives 8 s late. */
