@@ -42,12 +42,6 @@ final class LateAlerts {
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * A notification waits for a root cause, and after a restart for the receivers. An alert that has
-   * resolved by then is never sent as firing.
-   */
-  private static final long FIRING_MIN = Duration.ofSeconds(20).toMillis();
-
-  /**
    * Consecutive evaluations in which a series meets the rule's condition.
    *
    * @param alert the labels of its alert
@@ -213,7 +207,7 @@ final class LateAlerts {
   /** How long the alert fires in place of an episode; 0 if that is shorter than {@code for}. */
   private long firingMillis(Episode episode) {
     long beyondHold = episode.last - episode.first - hold;
-    return beyondHold < 0 ? 0 : Math.max(FIRING_MIN, beyondHold + interval);
+    return beyondHold < 0 ? 0 : beyondHold + interval;
   }
 
   private List<Episode> episodes(long from, long until, Function<VectorSample, Labels> labels) {

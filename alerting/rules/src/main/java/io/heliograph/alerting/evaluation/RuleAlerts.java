@@ -58,18 +58,4 @@ public record RuleAlerts(
   public boolean isNew(Alert alert) {
     return alert.phase().since() > previousUnixMillis;
   }
-
-  /**
-   * Whether a notification is due: the alert {@link #isNew}, or another {@code repetition} has
-   * passed since its state changed.
-   */
-  public boolean isDue(Alert alert, Duration repetition) {
-    if (isNew(alert)) {
-      return true;
-    }
-    long changedAt = alert.phase().since();
-    long period = repetition.toMillis();
-    return Math.floorDiv(unixMillis - changedAt, period)
-        > Math.floorDiv(previousUnixMillis - changedAt, period);
-  }
 }

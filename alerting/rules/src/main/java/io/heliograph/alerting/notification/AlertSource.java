@@ -118,6 +118,11 @@ record AlertSource(
           labels, startsAt, resolvedAt, endNumber, () -> change.apply(notified.get()), cause);
     }
 
+    /** The alert as it was before it resolved. */
+    ObservedAlert firing() {
+      return new ObservedAlert(labels, startsAt, 0, 0, () -> notified.get().resolved(0), cause);
+    }
+
     ObservedAlert numbered(long number) {
       return new ObservedAlert(labels, startsAt, resolvedAt, number, notified, cause);
     }

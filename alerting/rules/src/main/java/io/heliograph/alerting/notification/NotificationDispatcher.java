@@ -1,4 +1,5 @@
 package io.heliograph.alerting.notification;
+import io.heliograph.alerting.evaluation.Alert;
 
 import io.heliograph.alerting.delivery.Outbox;
 import io.heliograph.promql.series.Labels;
@@ -27,9 +28,6 @@ final class NotificationDispatcher {
    * between that state and the state that the receiver has accepted. The leader reads the latter
    * from the receipts at the start of its epoch, and then keeps it in memory.
    */
-
-  /** How long a resolved alert is still sent to a receiver that was never notified of it. */
-  private static final Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
 
   /** Alert sources expire after this time; rules are evaluated at least once per day. */
   private static final Duration SOURCE_EXPIRY = Duration.ofHours(25);
@@ -68,6 +66,12 @@ final class NotificationDispatcher {
   private long resolutionCount;
 
   /**
+   * The count at the last {@link #repeat}. After a restart, a rule file's alert can resolve before
+   * the first round has loaded the receivers, and those are not new.
+   */
+  private long resolutionsBeforeRound;
+
+  /**
    * @param silences tests whether labels are silenced at a given time
    */
   NotificationDispatcher(Notification.Tenant tenant, BiPredicate<Labels, Long> silences) {
@@ -101,7 +105,7 @@ final class NotificationDispatcher {
     }
     NotificationPolicy policy =
         new NotificationPolicy(
-            receiver.outbox.destination(), receiver::route, silences, resolutionCount);
+            receiver.outbox.destination(), receiver::route, silences, resolutionsBeforeRound);
     Subscription subscription = new Subscription(receiver, policy, tenant, sources);
     if (known != null) {
       subscription.succeed(known);
@@ -245,12 +249,13 @@ final class NotificationDispatcher {
   }
 
   private static boolean isOld(long unixMillis, long now) {
-    return now - unixMillis > RESOLVED_RETENTION.toMillis();
+    return now - unixMillis > Alert.RESOLVED_RETENTION.toMillis();
   }
 
   /** Sends the messages that became due between evaluations, and forgets finished alerts. */
   void repeat(long now) {
     synchronized (sources) {
+      resolutionsBeforeRound = resolutionCount;
       sources.tick(now);
       if (!tenant.receipts().isDataMissing()) {
         List.copyOf(postponed.values()).forEach(this::put);

@@ -1,4 +1,5 @@
 package io.heliograph.alerting.notification;
+import io.heliograph.alerting.delivery.Destination;
 
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.notification.NotificationPolicy.Urgency;
@@ -83,6 +84,9 @@ final class NotificationLog {
   /** This server's start times for alerts that an earlier epoch left firing; 0 until it has one. */
   private final Map<String, Long> localStarts = new HashMap<>();
 
+  /** The alerts of a rule that the receiver has never confirmed as firing. */
+  private final Set<String> unannounced = new HashSet<>();
+
   private Receipt receipt;
 
   /** Firing alerts that this server sent first, as a stand-in: no other server knows of that. */
@@ -133,8 +137,31 @@ final class NotificationLog {
       NotificationPolicy policy,
       Receipts.Role role,
       long now) {
-    return compare(source, fingerprint, policy, now)
-        .map(status -> permitted(role, fingerprint, status));
+    Optional<AlertStatus> status = compare(source, fingerprint, policy, now);
+    if (status.isEmpty()) {
+      unannounced.remove(fingerprint);
+    } else if (source.isRule() && role != Receipts.Role.FORMER_STAND_IN) {
+      return Optional.of(firingFirst(fingerprint, status.get(), policy, now));
+    }
+    return status.map(one -> permitted(role, fingerprint, one));
+  }
+
+  /**
+   * An alert can resolve before it is sent: a stalled server runs two evaluations in a row, a root
+   * cause is slow, or the receiver is down. PagerDuty would then get only the resolution, and page
+   * nobody. So the alert is due as firing, and its resolution follows once that is confirmed.
+   */
+  private AlertStatus firingFirst(
+      String fingerprint, AlertStatus status, NotificationPolicy policy, long now) {
+    // An Alertmanager has no stored receipts, so an earlier leader may have sent it a past alert.
+    boolean mayBeSent =
+        status.alert.isResolved() && policy.destination() instanceof Destination.Alertmanager;
+    if (status.known == null && !mayBeSent) {
+      unannounced.add(fingerprint);
+    }
+    return unannounced.contains(fingerprint) && policy.needsFiring(status.alert, now)
+        ? status.with(status.alert.firing()).with(Urgency.DUE)
+        : status;
   }
 
   private Optional<AlertStatus> compare(
@@ -253,6 +280,7 @@ final class NotificationLog {
   void onAccepted(Map<String, Receipt.Entry> alerts, Receipts.Role role) {
     noteSender(alerts.keySet(), role);
     store(receipt.with(alerts));
+    unannounced.removeAll(alerts.keySet());
     alerts.forEach((fingerprint, entry) -> {
       if (entry.alert().isResolved()) {
         sentAsStandIn.remove(fingerprint);

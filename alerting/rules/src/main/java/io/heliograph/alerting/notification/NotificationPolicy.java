@@ -1,4 +1,5 @@
 package io.heliograph.alerting.notification;
+import io.heliograph.alerting.evaluation.Alert;
 
 import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.message.NotifiedAlert;
@@ -111,6 +112,20 @@ record NotificationPolicy(
     return route.repeat().isZero()
         ? !source.isIncident() && ageMillis >= DEFAULT_REPEAT_INTERVAL.toMillis()
         : ageMillis >= route.repeat().toMillis();
+  }
+
+  /**
+   * Whether an alert has resolved, but must still be sent as firing if it never was. People can
+   * read a resolution alone, and an old alert should no longer page anybody.
+   */
+  boolean needsFiring(AlertSource.ObservedAlert alert, long now) {
+    return alert.isResolved()
+        && !destination.isReadByPeople()
+        && now - alert.resolvedAt() <= Alert.RESOLVED_RETENTION.toMillis()
+        && routes
+            .apply(alert.labels())
+            .filter(route -> hasMissed(alert, route) && !isHeld(alert, route, now))
+            .isPresent();
   }
 
   /** Whether a resolved alert should have been sent to the receiver while it was firing. */

@@ -1,4 +1,6 @@
 package io.heliograph.alerting.notification;
+import io.heliograph.alerting.notification.CauseLookup.Cause;
+import io.heliograph.alerting.evaluation.Alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -291,6 +293,92 @@ class RouteTest {
         .containsExactly(trigger.replace("trigger", "resolve"), trigger);
   }
 
+  /** Evaluates the rules while each notification of a firing alert waits for its root cause. */
+  private void evaluateWithoutCauses(int... minutes) throws InterruptedException {
+    notifier.explainWith(
+        new CauseLookup() {
+          @Override
+          public Cause ofIncident(String id) {
+            return Cause.UNKNOWN;
+          }
+
+          @Override
+          public Cause ofAlert(RuleAlerts alerts, Alert alert) {
+            return new Cause(true, "");
+          }
+        });
+    evaluate(minutes);
+  }
+
+  @Test
+  void alertThatResolvesBeforeItIsSent_isSentAsFiringFirst() throws Exception {
+    memory.put("up{job=\"a\"} 1 0 1 1");
+    notifier.use(Map.of("r", webhook("/")));
+
+    evaluateWithoutCauses(1, 2, 3);
+
+    assertThat(awaitNotifications(1)).containsExactly("/ [+Down:a]", "/ [-Down:a]");
+  }
+
+  @Test
+  void alertThatResolvesBeforeItIsSent_pagesNobodyInASilence() throws Exception {
+    memory.put("up{job=\"a\"} 1 0 1 1");
+    notifier.use(Map.of("r", pagerDuty(of("a"))));
+    LabelMatcher silenced = new LabelMatcher("job", LabelMatcher.Kind.EQUAL, "a");
+    notifier.silence(List.of(Silence.of("s", List.of(silenced), 3 * MINUTE, 9 * MINUTE)));
+    receipts.epoch = 0;
+    evaluate(1, 2, 3);
+
+    receipts.epoch = 1;
+    evaluate(4);
+
+    assertThat(awaitNotifications(1)).singleElement().asString().startsWith("resolve ");
+  }
+
+  @Test
+  void alertThatResolvesBeforeTheReceiversAreLoaded_isSent() throws Exception {
+    memory.put("up{job=\"a\"} 1 0 1 1");
+    group.evaluate(MINUTE);
+    group.evaluate(2 * MINUTE);
+    evaluated.forEach(notifier::onAlerts);
+    evaluated.clear();
+
+    notifier.use(Map.of("r", webhook("/")));
+    evaluate(3);
+
+    assertThat(awaitNotifications(0)).containsExactly("/ [+Down:a]", "/ [-Down:a]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, trigger trigger resolve", "18, trigger resolve"})
+  void alertThatResolvesWhileItsReceiverIsDown_pages_unlessItIsOld(int backAt, String events)
+      throws Exception {
+    requests.close();
+    requests = new AlertRequests(503);
+    AtomicLong nanos = new AtomicLong();
+    startWithBackoffOfAnHour(nanos);
+    memory.put("up{job=\"a\"} 1 0 1x20");
+    notifier.use(Map.of("r", pagerDuty(of("a"))));
+    evaluate(1, 2, backAt);
+
+    nanos.set(Duration.ofHours(1).toNanos());
+    evaluate(backAt + 1);
+
+    assertThat(awaitNotifications(2))
+        .map(event -> event.split(" ")[0])
+        .containsExactly(events.split(" "));
+  }
+
+  private void startWithBackoffOfAnHour(AtomicLong nanos) {
+    DeliveryPolicy patient =
+        new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofHours(1), nanos::get);
+    NotifierConfig config =
+        new NotifierConfig(
+            List.of(), new TreeMap<>(), CONFIG.externalUrl(), patient, Optional.empty());
+    UiLinks pages = new UiLinks(config.externalUrl(), "");
+    notifier = new TenantNotifier(Notifier.open(config), pages, receipts, (_, alert) -> alert);
+  }
+
   @Test
   void changedRoute_sendsOnlyNewlyMatchedAlerts() throws Exception {
     memory.put("up{job=\"a\"} 0x5");
@@ -308,13 +396,7 @@ class RouteTest {
     requests.close();
     requests = new AlertRequests(503);
     AtomicLong nanos = new AtomicLong();
-    DeliveryPolicy patient =
-        new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofHours(1), nanos::get);
-    NotifierConfig config =
-        new NotifierConfig(
-            List.of(), new TreeMap<>(), CONFIG.externalUrl(), patient, Optional.empty());
-    UiLinks pages = new UiLinks(config.externalUrl(), "");
-    notifier = new TenantNotifier(Notifier.open(config), pages, receipts, (_, alert) -> alert);
+    startWithBackoffOfAnHour(nanos);
     notifier.use(Map.of("r", webhook("/")));
 
     notifier.follow(
