@@ -193,6 +193,7 @@ record Alerting(
             deployment,
             scope -> new TenantCauses(causes, scope),
             health.of(BackgroundCheck.NOTIFICATIONS),
+            DataDirectory.upgradedAt(storage.root()),
             clock);
     ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);

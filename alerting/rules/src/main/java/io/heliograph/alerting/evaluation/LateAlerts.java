@@ -55,6 +55,7 @@ final class LateAlerts {
   private final Rule.Alerting rule;
   private final long interval;
   private final long hold;
+  private final long upgradedAt;
   private final RulePorts ports;
   private final LateData late;
   private final RuleMemory memory;
@@ -74,12 +75,14 @@ final class LateAlerts {
 
   /**
    * @param beforeRestart empty if the rule is new, or has changed
+   * @param upgradedAt as {@link RuleSettings#upgradedAt}
    */
   LateAlerts(
       Rule.Alerting rule,
       Duration interval,
       RulePorts ports,
-      Optional<AlertHistory> beforeRestart) {
+      Optional<AlertHistory> beforeRestart, long upgradedAt) {
+    this.upgradedAt = upgradedAt;
     this.rule = rule;
     this.interval = interval.toMillis();
     this.hold = rule.holdDuration().toMillis();
@@ -105,6 +108,12 @@ final class LateAlerts {
 
     // Data that was deleted, or lost while the server was down, is no shortage.
     boolean hasRemovals = late.begin(now, open).filter(PastQuery.Change::hasRemovals).isPresent();
+    if (now == late.startedAt()) {
+      // An upgrade can correct the figures of stored data, so the earlier release's evaluations
+      // stand. If it stopped at 12:00:00, a rule with an interval of 20 s fires only after 11:59:40.
+      long unevaluated = Math.max(queryOffset + interval, late.delay());
+      handled.addAllUntil(Math.min(upgradedAt, time.unixMillis()) - unevaluated);
+    }
     if (hasRemovals && late.needsAllData()) {
       skipPast();
     }

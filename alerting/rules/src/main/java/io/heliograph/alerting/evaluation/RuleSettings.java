@@ -17,6 +17,7 @@ import java.util.TreeMap;
  *     with a shorter hold duration are not restored
  * @param isShared whether other servers evaluate the same rules, so that a rule starts with their
  *     alerts
+ * @param upgradedAt when an earlier release last ran on this data, in Unix milliseconds; 0 if never
  */
 public record RuleSettings(
     PromqlQuery.Settings queries,
@@ -24,7 +25,7 @@ public record RuleSettings(
     URI externalUrl,
     Duration outageTolerance,
     Duration gracePeriod,
-    boolean isShared) {
+    boolean isShared, long upgradedAt) {
 
   public RuleSettings {
     externalLabels = new TreeMap<>(externalLabels);
@@ -37,14 +38,19 @@ public record RuleSettings(
         new TreeMap<>(externalLabels),
         externalUrl,
         Duration.ofHours(1),
-        Duration.ofMinutes(10),
-        false);
+        Duration.ofMinutes(10), false, 0);
   }
 
   /** Returns a copy for a server in a cluster. */
   public RuleSettings shared() {
     return new RuleSettings(
-        queries, externalLabels, externalUrl, outageTolerance, gracePeriod, true);
+        queries, externalLabels, externalUrl, outageTolerance, gracePeriod, true, upgradedAt);
+  }
+
+  /** Returns a copy with another {@link #upgradedAt}. */
+  public RuleSettings upgraded(long unixMillis) {
+    return new RuleSettings(
+        queries, externalLabels, externalUrl, outageTolerance, gracePeriod, isShared, unixMillis);
   }
 
   /** Returns a copy with another default step for subqueries. */
@@ -55,6 +61,6 @@ public record RuleSettings(
         externalUrl,
         outageTolerance,
         gracePeriod,
-        isShared);
+        isShared, upgradedAt);
   }
 }

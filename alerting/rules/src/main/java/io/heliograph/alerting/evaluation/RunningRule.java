@@ -83,7 +83,7 @@ final class RunningRule {
     if (rule instanceof Rule.Alerting alerting) {
       Optional<AlertHistory> history =
           isRestored ? Optional.empty() : Optional.of(new AlertHistory(ports.series(), settings));
-      this.late = new LateAlerts(alerting, group.interval(), ports, history);
+      this.late = new LateAlerts(alerting, group.interval(), ports, history, settings.upgradedAt());
     } else {
       this.lateRecords = new LateRecords(rule.name(), group.interval(), group.limit(), ports);
     }

@@ -113,6 +113,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
    * @param areDocumentsReady whether the document store has applied all changes from before startup
    * @param servers records the firing alerts
    * @param causes returns the root cause lookup for a scope
+   * @param upgradedAt as {@link RuleSettings#upgradedAt}
    */
   public record Dependencies(
       IngestLog log,
@@ -123,6 +124,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       Deployment servers,
       Function<TenantScope, CauseLookup> causes,
       TenantLoop.Outcomes outcomes,
+      long upgradedAt,
       InstantSource clock) {
 
     private AlertQueries queries() {
@@ -200,7 +202,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             baselines,
             StateMemory.OF_THIS_PROCESS.ofTenant(tenant));
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
-    RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
+    RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl()).upgraded(dependencies.upgradedAt);
     UiLinks pages = pages(config, tenant);
     Consumer<Delivery> deliveries =
         delivery -> dependencies.servers.alerts().deliveries(tenant).add(delivery);

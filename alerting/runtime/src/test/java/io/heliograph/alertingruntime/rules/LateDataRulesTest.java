@@ -229,6 +229,20 @@ class LateDataRulesTest {
     assertThat(firingUntil(1_580, server.restart(group))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"promql, 705, 0", "traceql, 705, 0", "promql, 795, 3", "logql, 905, 3"})
+  void upgradedRule_firesOnlyForItsDowntime(String language, long eventTime, int evaluations) {
+    RuleGroup group = AlertMessages.rule("alert-rule/test", rule(language, 0).build()).group();
+    send(eventTime);
+    server.upgradedAt(800);
+    RuleFixture.Live rule = server.restart(group);
+
+    assertThat(firingUntil(1_100, rule)).hasSize(evaluations);
+
+    send(545);
+    assertThat(firingUntil(1_160, rule)).as("after other late data").isEmpty();
+  }
+
   @Test
   void anomalyRule_firesForALateValue() {
     for (now = 1_000; now < 6_000; now += 100) {

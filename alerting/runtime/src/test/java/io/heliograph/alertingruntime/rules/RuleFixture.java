@@ -87,6 +87,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   private final AlertQueries queries;
   private final ClockOffsets clocks;
   private long frames;
+  private long upgradedAt;
   private int groupsMax = KnownGroups.GROUPS_MAX;
 
   RuleFixture(Path directory) throws IOException {
@@ -138,6 +139,11 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   /** Sets the limit on known groups for the rules that start afterwards. */
   void limitGroups(int max) {
     groupsMax = max;
+  }
+
+  /** Tells the rules that start afterwards when an earlier release has stopped. */
+  void upgradedAt(long seconds) {
+    upgradedAt = START.plusSeconds(seconds).toEpochMilli();
   }
 
   /** A live rule. */
@@ -218,7 +224,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
         new GroupEvaluation(
             group,
             new RulePorts(series, this, DataWatermark.IMMEDIATE, listener, clock),
-            RuleSettings.of(Map.of(), URI.create("http://localhost")),
+            RuleSettings.of(Map.of(), URI.create("http://localhost")).upgraded(upgradedAt),
             isRestored));
   }
 

@@ -1,4 +1,7 @@
 package io.heliograph.server.storage;
+import java.util.stream.Stream;
+import java.time.Instant;
+import java.nio.file.attribute.FileTime;
 
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileErrors;
@@ -32,6 +35,9 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The cache of the object store. */
   public static final String CACHE = "cache";
+
+  /** An empty file with the time of {@link #upgradedAt}. */
+  private static final String UPGRADED = "upgraded";
 
   private final Path root;
   private final DirectoryLock lock;
@@ -103,12 +109,37 @@ public final class DataDirectory implements AutoCloseable {
    */
   public void upgrade() {
     try {
-      // A file that is too corrupt to convert is logged, and its store then finds it missing.
-      var _ = Upgrade.of(root).run();
+      Upgrade upgrade = Upgrade.of(root);
+      if (upgrade.isNeeded()) {
+        FileTime stoppedAt = lastAppend();
+        // A file that is too corrupt to convert is logged, and its store then finds it missing.
+        var _ = upgrade.run();
+        Files.setLastModifiedTime(Files.write(root.resolve(UPGRADED), new byte[0]), stoppedAt);
+      }
     } catch (FileSystemException e) {
       throw new ConfigException("data-dir: " + FileErrors.describe(e));
     } catch (IOException e) {
       throw new ConfigException("data-dir: " + e.getMessage());
+    }
+  }
+
+  /** A replica has no log of its own, and the other servers have run until now. */
+  private FileTime lastAppend() throws IOException {
+    if (!Files.exists(ingestLog())) {
+      return FileTime.from(Instant.now());
+    }
+    try (Stream<Path> files = Files.walk(ingestLog())) {
+      return FileTime.fromMillis(
+          files.mapToLong(file -> file.toFile().lastModified()).max().orElseThrow());
+    }
+  }
+
+  /** When an earlier release last ran on a directory, in Unix milliseconds; 0 if none has. */
+  public static long upgradedAt(Path root) {
+    try {
+      return Files.getLastModifiedTime(root.resolve(UPGRADED)).toMillis();
+    } catch (IOException _) {
+      return 0;
     }
   }
 
