@@ -9,9 +9,6 @@ public interface AlertListener {
   /** Called after each successful evaluation of an alerting rule; must return quickly. */
   void onAlerts(RuleAlerts alerts);
 
-  /** Called instead when the rule has no firing or recently resolved alerts. */
-  default void onQuiet(RuleAlerts none) {}
-
   /** The number of receivers of an alert. Each keeps a copy of its last notification. */
   default int receiverCount(Labels alert) {
     return 0;

@@ -38,16 +38,8 @@ final class FiringSeries {
   private final String ruleId;
 
   FiringSeries(RuleGroup group, Rule rule) {
-    long duplicatesBefore =
-        group.rules().stream()
-            .takeWhile(other -> !other.equals(rule))
-            .filter(other -> other.name().equals(rule.name()))
-            .filter(other -> other.writtenLabels().equals(rule.writtenLabels()))
-            .count();
-    String key =
-        group.key() + ";" + rule.name() + ";" + rule.writtenLabels() + ";" + duplicatesBefore;
     this.rule = rule;
-    this.ruleId = Hashing.sha256().hashString(key, UTF_8).toString().substring(0, 16);
+    this.ruleId = Hashing.sha256().hashString(group.keyOf(rule), UTF_8).toString().substring(0, 16);
   }
 
   /** The samples of those alerts that are firing. Times are Unix seconds with a fraction. */

@@ -5,7 +5,6 @@ import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.promql.series.Labels;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,16 +28,6 @@ public record RuleAlerts(
   public RuleAlerts {
     alerts = List.copyOf(alerts);
     pending = Set.copyOf(pending);
-  }
-
-  /** Identifies the rule within its tenant. */
-  public String ruleKey() {
-    return keyOf(group, rule);
-  }
-
-  /** As {@link #ruleKey}. */
-  public static String keyOf(RuleGroup group, Rule rule) {
-    return group.key() + ";" + rule.name() + ";" + rule.writtenLabels();
   }
 
   /** Returns a copy with other alerts. */

@@ -390,13 +390,8 @@ final class RunningRule {
             .filter(alert -> alert.phase() instanceof Alert.Phase.Pending)
             .map(Alert::labels)
             .collect(Collectors.toSet());
-    RuleAlerts result =
-        new RuleAlerts(group, alerting, previous, time.unixMillis(), reported, pending);
-    if (reported.isEmpty()) {
-      listener.onQuiet(result);
-    } else {
-      listener.onAlerts(result);
-    }
+    listener.onAlerts(
+        new RuleAlerts(group, alerting, previous, time.unixMillis(), reported, pending));
   }
 
   /**

@@ -6,8 +6,6 @@ import io.heliograph.alerting.message.NotificationMessage;
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.message.UiLinks;
 import io.heliograph.alerting.notification.CauseLookup.Cause;
-import io.heliograph.alerting.rulefile.Rule;
-import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;
 import java.util.HashMap;
@@ -154,7 +152,7 @@ record AlertSource(
     }
     return new AlertSource(
         true,
-        key(alerts.group(), alerts.rule()),
+        alerts.group().keyOf(alerts.rule()),
         NotificationMessage.groupKey(alerts),
         alerts.rule().name(),
         alerts.unixMillis(),
@@ -234,17 +232,6 @@ record AlertSource(
                 Collectors.toMap(
                     alert -> NotifiedAlert.fingerprint(alert.labels()), ObservedAlert::of)),
         Set.of());
-  }
-
-  /** Several rules of a group may have the same name and labels. */
-  static String key(RuleGroup group, Rule rule) {
-    long duplicates =
-        group.rules().stream()
-            .filter(other -> other.name().equals(rule.name()))
-            .takeWhile(other -> !other.equals(rule))
-            .filter(other -> other.writtenLabels().equals(rule.writtenLabels()))
-            .count();
-    return RuleAlerts.keyOf(group, rule) + ";" + duplicates;
   }
 
   private static String fingerprint(Labels labels) {

@@ -54,9 +54,7 @@ final class LimitNotices {
     List<NotifiedAlert> alerts = new ArrayList<>(current.values());
     firing.forEach((labels, alert) -> {
       if (!current.containsKey(labels)) {
-        alerts.add(
-            new NotifiedAlert(
-                labels, alert.annotations(), alert.startsAt(), unixMillis, alert.generatorUrl()));
+        alerts.add(alert.resolved(unixMillis));
       }
     });
     firing = current;

@@ -76,7 +76,7 @@ final class RemovedRules {
         .flatMap(group ->
             group.rules().stream()
                 .filter(rule -> rule instanceof Rule.Alerting && names.contains(rule.name()))
-                .map(rule -> AlertSource.key(group, rule)))
+                .map(group::keyOf))
         .collect(Collectors.toSet());
   }
 }

@@ -179,11 +179,6 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   }
 
   @Override
-  public void onQuiet(RuleAlerts none) {
-    onAlerts(none);
-  }
-
-  @Override
   public void onAlerts(RuleAlerts alerts) {
     RuleExpression expression = alerts.rule().expression();
     dispatcher.put(

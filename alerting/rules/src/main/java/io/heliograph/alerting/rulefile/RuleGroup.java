@@ -1,6 +1,9 @@
 package io.heliograph.alerting.rulefile;
 
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimap;
 import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.RuleExpression;
 import java.time.Duration;
 import java.util.List;
 
@@ -58,5 +61,24 @@ public record RuleGroup(
   /** The group's unique key. */
   public String key() {
     return file + ";" + name;
+  }
+
+  /** Identifies a rule within its tenant. Several of a group may have the same name and labels. */
+  public String keyOf(Rule rule) {
+    long duplicatesBefore =
+        rules.stream()
+            .filter(other -> other.name().equals(rule.name()))
+            .takeWhile(other -> !other.equals(rule))
+            .filter(other -> other.writtenLabels().equals(rule.writtenLabels()))
+            .count();
+    return key() + ";" + rule.name() + ";" + rule.writtenLabels() + ";" + duplicatesBefore;
+  }
+
+  /** The expressions of the recording rules of some groups, by metric. */
+  public static Multimap<String, RuleExpression> recordings(List<RuleGroup> groups) {
+    return groups.stream()
+        .flatMap(group -> group.rules.stream())
+        .filter(Rule.Recording.class::isInstance)
+        .collect(ImmutableListMultimap.toImmutableListMultimap(Rule::name, Rule::expression));
   }
 }

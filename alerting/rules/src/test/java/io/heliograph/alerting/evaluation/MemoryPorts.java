@@ -36,7 +36,12 @@ public final class MemoryPorts implements ResultWriter {
 
   public RulePorts ports() {
     return new RulePorts(
-        SeriesAccess.of(series), this, () -> timeout -> apply(), notified::add, clock);
+        SeriesAccess.of(series),
+        this,
+        () -> timeout -> apply(),
+        result ->
+            Optional.of(result).filter(one -> !one.alerts().isEmpty()).ifPresent(notified::add),
+        clock);
   }
 
   /** Parses the groups in a rule file's text. */

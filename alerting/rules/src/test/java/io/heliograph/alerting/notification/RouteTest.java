@@ -1,6 +1,4 @@
 package io.heliograph.alerting.notification;
-import io.heliograph.alerting.notification.CauseLookup.Cause;
-import io.heliograph.alerting.evaluation.Alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,12 +8,13 @@ import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.JsonTree;
 import io.heliograph.alerting.delivery.ReceiverAddress;
 import io.heliograph.alerting.delivery.Secret;
-import io.heliograph.alerting.evaluation.AlertListener;
+import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.GroupEvaluation;
 import io.heliograph.alerting.evaluation.MemoryPorts;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.evaluation.RulePorts;
 import io.heliograph.alerting.message.UiLinks;
+import io.heliograph.alerting.notification.CauseLookup.Cause;
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.io.IOException;
 import java.net.URI;
@@ -81,17 +80,7 @@ class RouteTest {
             memory.ports().series(),
             memory,
             memory.ports().watermark(),
-            new AlertListener() {
-              @Override
-              public void onAlerts(RuleAlerts alerts) {
-                evaluated.add(alerts);
-              }
-
-              @Override
-              public void onQuiet(RuleAlerts none) {
-                evaluated.add(none);
-              }
-            },
+            evaluated::add,
             memory.clock);
     group =
         new GroupEvaluation(

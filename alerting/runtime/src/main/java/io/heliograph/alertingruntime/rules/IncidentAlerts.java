@@ -63,11 +63,6 @@ final class IncidentAlerts implements AlertListener {
     return notifier.receiverCount(alert);
   }
 
-  @Override
-  public void onQuiet(RuleAlerts none) {
-    notifier.onQuiet(none);
-  }
-
   /** Converts an alert to the form stored in its incident. */
   static FiredRule rule(RuleAlerts alerts, Alert alert) {
     String file = alerts.group().file();
