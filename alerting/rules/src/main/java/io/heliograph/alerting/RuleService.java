@@ -185,6 +185,7 @@ public final class RuleService implements AutoCloseable {
           userRuleKeys.add(group.key());
           groups.add(group);
         });
+    ports.series().onRecordings(RuleGroup.recordings(groups));
     Map<String, GroupAgent> earlier = new TreeMap<>(agents);
     Map<String, GroupAgent> next = new TreeMap<>();
     List<GroupEvaluation> changed = new ArrayList<>();

@@ -5,10 +5,12 @@ import static io.heliograph.server.GatedServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.encoding.Checksum;
+import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.upgrade.run.Upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -37,7 +39,14 @@ class ConversionIT {
   void server_leaves_nothing_to_convert() throws Exception {
     ReleasedData data = unpack("2aa342c");
     assertThat(Upgrade.of(stored()).isNeeded()).isTrue();
+    Instant stoppedAt = Instant.parse("2026-01-02T03:04:05Z");
+    try (Stream<Path> log = Files.walk(stored().resolve("ingest-log"))) {
+      log.forEach(
+          file -> assertThat(file.toFile().setLastModified(stoppedAt.toEpochMilli())).isTrue());
+    }
+
     data.start(stored(), Map.of()).close();
+    assertThat(DataDirectory.upgradedAt(stored())).isEqualTo(stoppedAt.toEpochMilli());
     assertThat(Upgrade.of(stored()).isNeeded()).isFalse();
   }
 

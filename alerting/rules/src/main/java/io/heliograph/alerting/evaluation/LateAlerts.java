@@ -81,7 +81,8 @@ final class LateAlerts {
       Rule.Alerting rule,
       Duration interval,
       RulePorts ports,
-      Optional<AlertHistory> beforeRestart, long upgradedAt) {
+      Optional<AlertHistory> beforeRestart,
+      long upgradedAt) {
     this.upgradedAt = upgradedAt;
     this.rule = rule;
     this.interval = interval.toMillis();
@@ -110,7 +111,8 @@ final class LateAlerts {
     boolean hasRemovals = late.begin(now, open).filter(PastQuery.Change::hasRemovals).isPresent();
     if (now == late.startedAt()) {
       // An upgrade can correct the figures of stored data, so the earlier release's evaluations
-      // stand. If it stopped at 12:00:00, a rule with an interval of 20 s fires only after 11:59:40.
+      // stand. If it stopped at 12:00:00, a rule with an interval of 20 s fires only after
+      // 11:59:40.
       long unevaluated = Math.max(queryOffset + interval, late.delay());
       handled.addAllUntil(Math.min(upgradedAt, time.unixMillis()) - unevaluated);
     }

@@ -45,6 +45,7 @@ final class LateData {
   /** Null before the first evaluation, and if late data cannot change the rule's results. */
   private @Nullable PastQuery query;
 
+  private boolean needsAllData;
   private long startedAt = NEVER;
   private long previous;
   private long now = NEVER;
@@ -82,7 +83,9 @@ final class LateData {
       return Optional.empty();
     }
 
-    // A stalled server skips evaluations. If it goes from 12:00:00 to 12:01:00, a record of 11:59:55
+    needsAllData = query.needsAllData();
+    // A stalled server skips evaluations. If it goes from 12:00:00 to 12:01:00, a record of
+    // 11:59:55
     // that arrives between them is in neither window. So the data of skipped ones is late too.
     long lastDue = Math.max(previous, now - interval);
     long from = Math.min(previous, lastDue - LATENESS_MAX);
@@ -165,7 +168,7 @@ final class LateData {
 
   /** As {@link PastQuery#needsAllData}. */
   boolean needsAllData() {
-    return query != null && query.needsAllData();
+    return needsAllData;
   }
 
   /** Whether late data can change the rule's results. */

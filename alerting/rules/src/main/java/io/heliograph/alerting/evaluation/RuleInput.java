@@ -103,12 +103,10 @@ final class RuleInput {
 
   /** As {@link SeriesAccess#openPast}. */
   Optional<PastQuery> openPast(SeriesAccess series, List<Alert> alerts) {
-    return series
-        .openPast(rule.expression(), interval)
-        .or(() ->
-            rule.expression() instanceof StoreExpression other
-                ? open(() -> series.open(other, interval, memory), alerts).past()
-                : Optional.empty());
+    return switch (rule.expression()) {
+      case PromqlExpression promql -> series.openPast(promql);
+      case StoreExpression other -> open(() -> series.open(other, interval, memory), alerts).past();
+    };
   }
 
   private StoreQuery open(Supplier<StoreQuery> opener, List<Alert> alerts) {

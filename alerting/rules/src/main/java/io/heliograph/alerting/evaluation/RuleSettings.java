@@ -25,7 +25,8 @@ public record RuleSettings(
     URI externalUrl,
     Duration outageTolerance,
     Duration gracePeriod,
-    boolean isShared, long upgradedAt) {
+    boolean isShared,
+    long upgradedAt) {
 
   public RuleSettings {
     externalLabels = new TreeMap<>(externalLabels);
@@ -38,7 +39,9 @@ public record RuleSettings(
         new TreeMap<>(externalLabels),
         externalUrl,
         Duration.ofHours(1),
-        Duration.ofMinutes(10), false, 0);
+        Duration.ofMinutes(10),
+        false,
+        0);
   }
 
   /** Returns a copy for a server in a cluster. */
@@ -61,6 +64,7 @@ public record RuleSettings(
         externalUrl,
         outageTolerance,
         gracePeriod,
-        isShared, upgradedAt);
+        isShared,
+        upgradedAt);
   }
 }

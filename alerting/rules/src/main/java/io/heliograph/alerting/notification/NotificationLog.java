@@ -1,6 +1,6 @@
 package io.heliograph.alerting.notification;
-import io.heliograph.alerting.delivery.Destination;
 
+import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.notification.NotificationPolicy.Urgency;
 import io.heliograph.promql.series.Labels;

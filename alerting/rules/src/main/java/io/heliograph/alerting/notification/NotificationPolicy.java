@@ -1,7 +1,7 @@
 package io.heliograph.alerting.notification;
-import io.heliograph.alerting.evaluation.Alert;
 
 import io.heliograph.alerting.delivery.Destination;
+import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;

@@ -27,7 +27,10 @@ public interface PastQuery {
   /** How much older than an evaluation its missing data must be to count as late. */
   long delayMillis();
 
-  /** Whether missing data can cause a result, as with {@code rate(x[1m]) < 10}. */
+  /**
+   * Whether missing data can cause a result, as with {@code rate(x[1m]) < 10}. It can change with
+   * the tenant's recording rules.
+   */
   boolean needsAllData();
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.alerting.query;
 
+import com.google.common.collect.Multimap;
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.series.SeriesSource;
 import java.time.Duration;
@@ -35,15 +36,13 @@ public interface SeriesAccess {
         "unsupported language: %s (expected: promql)".formatted(expression.language().text()));
   }
 
-  /**
-   * Prepares the repetition of a rule's past evaluations; empty if late data cannot change their
-   * results, or if they are those of {@link StoreQuery#past}.
-   *
-   * @throws RuntimeException if the expression is invalid
-   */
-  default Optional<PastQuery> openPast(RuleExpression expression, Duration interval) {
+  /** Prepares the repetition of a rule's past evaluations; empty if no data can be late. */
+  default Optional<PastQuery> openPast(PromqlExpression expression) {
     return Optional.empty();
   }
+
+  /** Reports the expressions of the tenant's recording rules by metric, whenever they change. */
+  default void onRecordings(Multimap<String, RuleExpression> recordings) {}
 
   /**
    * Whether a query failed because a part of the data is temporarily unreadable. The rule's alerts

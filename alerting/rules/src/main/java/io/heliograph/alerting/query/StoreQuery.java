@@ -25,7 +25,7 @@ public interface StoreQuery {
    */
   default void resume(Map<Labels, Long> activeAt) {}
 
-  /** The past evaluations, if they need this query's state, such as its baselines. */
+  /** The past evaluations; empty if late data cannot change their results. */
   default Optional<PastQuery> past() {
     return Optional.empty();
   }

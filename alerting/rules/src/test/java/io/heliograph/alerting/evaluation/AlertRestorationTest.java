@@ -3,13 +3,12 @@ package io.heliograph.alerting.evaluation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.alerting.query.PastQuery;
-import io.heliograph.alerting.query.RuleExpression;
+import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.series.Labels;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -191,7 +190,7 @@ class AlertRestorationTest {
           }
 
           @Override
-          public Optional<PastQuery> openPast(RuleExpression expression, Duration interval) {
+          public Optional<PastQuery> openPast(PromqlExpression expression) {
             return Optional.of(new LatePast());
           }
 

@@ -70,7 +70,8 @@ final class KnownGroups {
           continue;
         }
       }
-      lastValueAt.put(series.labels(), series.unixMillis()[series.unixMillis().length - 1]);
+      lastValueAt.merge(
+          series.labels(), series.unixMillis()[series.unixMillis().length - 1], Math::max);
     }
   }
 

@@ -103,7 +103,9 @@ final class LiveBaselines implements RuleSeries.AlertSearch {
   }
 
   /** The anomalous values at recent steps. It trains nothing, so each value is learned once. */
-  List<ValueSeries> pastAlerts(Call call, EvaluationSteps steps, Collection<Warning> warnings) {
+  @Override
+  public List<ValueSeries> pastAlerts(
+      Call call, EvaluationSteps steps, Collection<Warning> warnings) {
     return queries.promql(call, text, steps, warnings).stream()
         .map(one ->
             one.where(i ->
@@ -114,10 +116,10 @@ final class LiveBaselines implements RuleSeries.AlertSearch {
   }
 
   /** Whether missing data can look like an anomaly. */
-  boolean needsAllData() {
+  boolean needsAllData(Shortage shortage) {
     Expr tree = Parser.parse(text);
-    return Shortage.inPromql(tree)
-        || (condition.side() != AnomalyCondition.Side.ABOVE && Shortage.lowers(tree));
+    return shortage.in(tree)
+        || (condition.side() != AnomalyCondition.Side.ABOVE && shortage.isCount(tree));
   }
 
   /**

@@ -65,6 +65,16 @@ final class LiveWindows implements RuleSeries.AlertSearch {
   }
 
   @Override
+  public List<ValueSeries> pastAlerts(
+      Call call, EvaluationSteps steps, Collection<Warning> warnings) {
+    return query.pastAlerts(call, steps, warnings);
+  }
+
+  WindowedQuery query() {
+    return query;
+  }
+
+  @Override
   public void resume(Map<Labels, Long> activeAt) {
     query.resume(activeAt);
   }

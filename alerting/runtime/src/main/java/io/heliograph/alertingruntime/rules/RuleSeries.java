@@ -1,9 +1,15 @@
 package io.heliograph.alertingruntime.rules;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import io.grpc.Status;
 import io.heliograph.alerting.query.AnomalyCondition;
+import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.PastQuery;
+import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.QueryResult;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.RuleMemory;
@@ -22,6 +28,7 @@ import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.query.alert.AlertQueries;
+import io.heliograph.query.alert.Shortage;
 import io.heliograph.query.alert.ValueSeries;
 import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Budgets;
@@ -38,51 +45,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
  * Gives a tenant's rules access to its data. Rules of all groups share a concurrency limit, so that
  * they do not fail by exhausting their common memory budget. Thread-safe.
+ *
+ * @param queries reads the data of all shards
+ * @param scopes returns the current scope of a team, and for the empty name that of these series
+ * @param slots shared by the tenant's rules
+ * @param groupsMax the limit on the {@link KnownGroups} of each rule
+ * @param memory the tenant's
+ * @param recordedCounts the metrics under which the tenant's rules record a count
  */
-final class RuleSeries implements SeriesAccess {
-
-  private final AlertQueries queries;
-  private final ClockOffsets clocks;
-  private final Shards shards;
-  private final Function<String, TenantScope> scopes;
-  private final Budgets budgets;
-  private final RuleSlots.OfTenant slots;
-  private final int groupsMax;
-  private final BaselineQuota baselines;
-  private final StateMemory memory;
-
-  /**
-   * @param queries reads the data of all shards
-   * @param scopes returns the current scope of a team, and for the empty name that of these series
-   * @param slots shared by the tenant's rules
-   * @param groupsMax the limit on the {@link KnownGroups} of each rule
-   * @param memory the tenant's
-   */
-  RuleSeries(
-      AlertQueries queries,
-      ClockOffsets clocks,
-      Shards shards,
-      Function<String, TenantScope> scopes,
-      Budgets budgets,
-      RuleSlots.OfTenant slots,
-      int groupsMax,
-      BaselineQuota baselines,
-      StateMemory memory) {
-    this.memory = memory;
-    this.baselines = baselines;
-    this.shards = shards;
-    this.queries = queries;
-    this.clocks = clocks;
-    this.scopes = scopes;
-    this.budgets = budgets;
-    this.slots = slots;
-    this.groupsMax = groupsMax;
-  }
+record RuleSeries(
+    AlertQueries queries,
+    ClockOffsets clocks,
+    Shards shards,
+    Function<String, TenantScope> scopes,
+    Budgets budgets,
+    RuleSlots.OfTenant slots,
+    int groupsMax,
+    BaselineQuota baselines,
+    StateMemory memory,
+    AtomicReference<Set<String>> recordedCounts)
+    implements SeriesAccess {
 
   @Override
   public Reading begin() {
@@ -100,7 +88,8 @@ final class RuleSeries implements SeriesAccess {
         slots,
         groupsMax,
         baselines,
-        memory);
+        memory,
+        recordedCounts);
   }
 
   @Override
@@ -149,8 +138,27 @@ final class RuleSeries implements SeriesAccess {
   }
 
   @Override
-  public Optional<PastQuery> openPast(RuleExpression expression, Duration interval) {
-    return StoredPast.open(this, queries, clocks, expression, interval);
+  public Optional<PastQuery> openPast(PromqlExpression expression) {
+    return Optional.of(StoredPast.of(this, expression));
+  }
+
+  /** A rule can record from the metric of another, so this repeats until it finds no more. */
+  @Override
+  public void onRecordings(Multimap<String, RuleExpression> recordings) {
+    Set<String> counts = new HashSet<>();
+    Shortage found = new Shortage(counts::contains);
+    Multimap<String, RuleExpression> ofCounts =
+        Multimaps.filterValues(
+            recordings,
+            one -> !(one instanceof PromqlExpression promql) || found.isCount(promql.tree()));
+    for (boolean hasGrown = true; hasGrown; ) {
+      hasGrown = counts.addAll(Set.copyOf(ofCounts.keys()));
+    }
+    recordedCounts.set(counts);
+  }
+
+  Shortage shortage() {
+    return new Shortage(requireNonNull(recordedCounts.get())::contains);
   }
 
   @Override
@@ -163,10 +171,17 @@ final class RuleSeries implements SeriesAccess {
     return QueryLimits.isLimit(failure);
   }
 
-  /** Finds the alerts of one evaluation. */
+  /** Finds the values that meet a rule's condition. */
   @FunctionalInterface
   interface AlertSearch {
-    List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings);
+
+    /** The alerts of past evaluations, on the data that is stored now. */
+    List<ValueSeries> pastAlerts(Call call, EvaluationSteps steps, Collection<Warning> warnings);
+
+    /** The alerts of the current evaluation. */
+    default List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings) {
+      return pastAlerts(call, EvaluationSteps.at(unixMillis), warnings);
+    }
 
     /** As {@link StoreQuery#resume}. */
     default void resume(Map<Labels, Long> activeAt) {}
@@ -187,15 +202,11 @@ final class RuleSeries implements SeriesAccess {
                   expression.text(),
                   anomaly,
                   baselines.forRule(scopes.apply("").tenant(), interval));
-          case SloCondition slo -> {
-            StoredPast.Search rule = SloRules.search(queries, slo);
-            yield (call, time, warnings) -> rule.alerts(call, EvaluationSteps.at(time), warnings);
-          }
+          case SloCondition slo -> SloRules.search(queries, slo);
           case null, default ->
               expression.isInstant()
-                  ? (call, unixMillis, warnings) ->
-                      queries.logql(
-                          call, expression.text(), EvaluationSteps.at(unixMillis), warnings)
+                  ? (call, steps, warnings) ->
+                      queries.logql(call, expression.text(), steps, warnings)
                   : new LiveWindows(
                       new WindowedQuery(queries, clocks, expression, interval, groupsMax, ofQuery),
                       interval);
@@ -219,9 +230,10 @@ final class RuleSeries implements SeriesAccess {
 
       @Override
       public Optional<PastQuery> past() {
-        return search instanceof LiveBaselines anomalies
-            ? Optional.of(StoredPast.of(RuleSeries.this, anomalies))
-            : Optional.empty();
+        // The offset of a clock is no event.
+        return expression.language() == Language.CLOCKS
+            ? Optional.empty()
+            : Optional.of(StoredPast.of(RuleSeries.this, expression, search));
       }
     };
   }

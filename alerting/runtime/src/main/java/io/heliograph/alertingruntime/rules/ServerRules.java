@@ -60,6 +60,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -200,9 +201,12 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             slots.ofNewTenant(),
             KnownGroups.GROUPS_MAX,
             baselines,
-            StateMemory.OF_THIS_PROCESS.ofTenant(tenant));
+            StateMemory.OF_THIS_PROCESS.ofTenant(tenant),
+            new AtomicReference<>(Set.of()));
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
-    RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl()).upgraded(dependencies.upgradedAt);
+    RuleSettings common =
+        RuleSettings.of(config.externalLabels(), config.externalUrl())
+            .upgraded(dependencies.upgradedAt);
     UiLinks pages = pages(config, tenant);
     Consumer<Delivery> deliveries =
         delivery -> dependencies.servers.alerts().deliveries(tenant).add(delivery);

@@ -54,7 +54,7 @@ final class SloRules {
   }
 
   /** Finds the alert of one rule of an SLO on an interval. */
-  static StoredPast.Search search(AlertQueries queries, SloCondition condition) {
+  static RuleSeries.AlertSearch search(AlertQueries queries, SloCondition condition) {
     IntervalBurnRule rule =
         new IntervalBurnRule(
             Objective.of(AlertDocuments.slo(condition.sloJson())), condition.severity(), queries);

@@ -121,8 +121,19 @@ final class WindowedQuery {
    */
   List<ValueSeries> alerts(Call call, EvaluationSteps evaluations, Collection<Warning> warnings) {
     return alertsOnAbsence()
-        ? ofAbsence(call, evaluations, warnings)
+        ? ofAbsence(call, evaluations, groups, warnings)
         : ofAnyWindow(call, evaluations, warnings);
+  }
+
+  /**
+   * As {@link #alerts}, for evaluations that are repeated. A pod that started at 12:05 was not
+   * missing at 12:00, so only the values of those steps make a group expected in them. A group that
+   * only late data shows is also expected from now on.
+   */
+  List<ValueSeries> pastAlerts(Call call, EvaluationSteps steps, Collection<Warning> warnings) {
+    return alertsOnAbsence()
+        ? ofAbsence(call, steps, new KnownGroups(true, 0, RuleMemory.UNLIMITED), warnings)
+        : ofAnyWindow(call, steps, warnings);
   }
 
   /** An evaluation has an alert if any window since the previous evaluation has one. */
@@ -142,15 +153,15 @@ final class WindowedQuery {
    * arrive.
    */
   private List<ValueSeries> ofAbsence(
-      Call call, EvaluationSteps evaluations, Collection<Warning> warnings) {
+      Call call, EvaluationSteps evaluations, KnownGroups expected, Collection<Warning> warnings) {
     long delay = delayMillis(Math.min(EXPORT_DELAY_MILLIS, shape.windowMillis()));
     EvaluationSteps delayed = earlier(evaluations, delay);
     List<ValueSeries> values = values(call, delayed, warnings);
     readHistory(call, delayed.start(), values);
-    List<ValueSeries> alerts = passing(withZeros(call, values, delayed));
+    List<ValueSeries> alerts = passing(withZeros(call, expected, values, delayed));
     Map<Labels, long[]> newest = new HashMap<>();
     if (!alerts.isEmpty()) {
-      passing(withZeros(call, values(call, evaluations, warnings), evaluations))
+      passing(withZeros(call, expected, values(call, evaluations, warnings), evaluations))
           .forEach(one -> newest.put(one.labels(), one.unixMillis()));
     }
     groups.remember(values, delayed);
@@ -168,8 +179,9 @@ final class WindowedQuery {
     return expression.delay().map(Duration::toMillis).orElse(byDefault);
   }
 
-  private List<ValueSeries> withZeros(Call call, List<ValueSeries> values, EvaluationSteps steps) {
-    return shape.kind().isCount() ? groups.withZeros(values, steps, call.budget()) : values;
+  private List<ValueSeries> withZeros(
+      Call call, KnownGroups expected, List<ValueSeries> values, EvaluationSteps steps) {
+    return shape.kind().isCount() ? expected.withZeros(values, steps, call.budget()) : values;
   }
 
   /** Finds the groups that stopped before the first evaluation, as far as the budget allows. */

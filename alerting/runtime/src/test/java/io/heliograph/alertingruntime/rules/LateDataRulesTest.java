@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,6 +196,58 @@ class LateDataRulesTest {
     assertThat(firingUntil(2_200, rule))
         .hasSizeBetween(1, 3)
         .allMatch(time -> time >= 1_255 + wait && time <= 1_340 + wait);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sum(rate(x[1m])), 0", "2 * requests, 0", "max(depth), 2"})
+  void ruleOnARecordedMetric_waitsForAllData_onlyIfThatIsACount(String recorded, int evaluations) {
+    RuleFixture.Live rule = start("promql", "{alert: Few, expr: 'queue < 2'}");
+    var _ = start("promql", "{record: queue, expr: '%s'}".formatted(recorded));
+    var _ = start("promql", "{record: requests, expr: 'rate(x[1m])'}");
+    server.queueAt(805, 1);
+    server.queueAt(845, 2);
+
+    assertThat(firingUntil(1_100, rule)).hasSize(evaluations);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "logql; sum by (service_name) (count_over_time({service_name=~\".+\"}[1m])); service_name",
+        "traceql; { } | count_over_time() by (resource.service.name); service"
+      })
+  void fewerThan_expectsAGroupOfLateData_butNotBeforeItsFirstValue(
+      String language, String query, String label) {
+    RuleFixture.Live rule = start(RuleFixture.below(language, query, 1, INTERVAL));
+    Set<String> alerts = new TreeSet<>();
+    for (now = 1_020; now <= 1_900; now += INTERVAL) {
+      server.at(now);
+      if (now == 1_300) {
+        server.line("late", 1_105);
+        server.span("late", 1_104, 1_105);
+      }
+      if (now >= 1_200) {
+        send(now - 1);
+      }
+      alerts.addAll(rule.evaluate());
+    }
+
+    assertThat(alerts).containsExactly("firing %s=late 0.0".formatted(label));
+    assertThat(rule.evaluate()).hasSize(1);
+  }
+
+  @Test
+  void fewerThan_addsNoTotalToTheAlertOfAStream_whenOtherDataIsLate() {
+    server.line("shop", 300);
+    RuleFixture.Live rule =
+        server.start(
+            RuleFixture.below("logql", "count_over_time({service_name=\"shop\"}[1m])", 1, 60));
+    for (now = 1_000; now <= 1_900; now += 60) {
+      server.at(now);
+      server.line("other", now - 100);
+      assertThat(rule.evaluate()).singleElement().asString().contains("service_name=shop");
+    }
   }
 
   @Test

@@ -62,6 +62,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** Rules over real stores and a virtual clock. Times are seconds since {@link #START}. */
@@ -86,6 +87,8 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   private final Shards shards;
   private final AlertQueries queries;
   private final ClockOffsets clocks;
+  private final List<RuleGroup> started = new ArrayList<>();
+  private final AtomicReference<Set<String>> recordedCounts = new AtomicReference<>(Set.of());
   private long frames;
   private long upgradedAt;
   private int groupsMax = KnownGroups.GROUPS_MAX;
@@ -219,7 +222,10 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
             new RuleSlots(1).ofNewTenant(),
             groupsMax,
             baselines,
-            state.ofTenant("default"));
+            state.ofTenant("default"),
+            recordedCounts);
+    started.add(group);
+    series.onRecordings(RuleGroup.recordings(started));
     return new Live(
         new GroupEvaluation(
             group,

@@ -9,30 +9,23 @@ import io.heliograph.query.traceql.Queries;
 import io.heliograph.traceql.syntax.FieldOperator;
 import io.heliograph.traceql.syntax.MetricExpr;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Recognizes the expressions of rules that fire on a shortage of data, such as {@code rate(x[1m]) <
  * 10}. While a backlog arrives, the windows that it has not reached yet would meet their condition.
  * A gauge or a ratio does not depend on the amount of data, so {@code up == 0} and {@code
  * rate(ok[1m]) / rate(all[1m]) < 0.99} are no such expressions.
+ *
+ * @param counts tests whether the name of a metric stands for a count
  */
-public final class Shortage {
+public record Shortage(Predicate<String> counts) {
   private static final Set<String> OF_ABSENCE = Set.of("absent", "absent_over_time", "time");
 
-  private Shortage() {}
-
-  public static boolean inPromql(Expr expression) {
-    return in(expression, false);
-  }
-
-  /** Whether missing data can lower the value of a PromQL expression. */
-  public static boolean lowers(Expr expression) {
-    return isCount(expression, false);
-  }
-
   public static boolean inLogql(String text) {
+    // In the tree of LogQL, each selector stands for a range aggregation.
     return QueryShape.ofLogql(text).kind() == QueryShape.Kind.ABSENCE
-        || in(LogqlQueries.metric(text).tree(), true);
+        || new Shortage(_ -> true).in(LogqlQueries.metric(text).tree());
   }
 
   public static boolean inTraceql(String text) {
@@ -42,27 +35,23 @@ public final class Shortage {
         && QueryShape.kind(threshold.series()).isCount();
   }
 
-  /**
-   * @param hasCounts whether a selector stands for a range aggregation, as in the tree of LogQL
-   */
-  private static boolean in(Expr expression, boolean hasCounts) {
+  /** Whether missing data can give a PromQL expression a result. */
+  public boolean in(Expr expression) {
     boolean isShortage =
         switch (expression) {
           case Expr.Call call -> OF_ABSENCE.contains(call.function().name());
-          case Expr.Binary binary -> compares(binary, hasCounts);
+          case Expr.Binary binary -> compares(binary);
           default -> false;
         };
-    return isShortage || expression.parts().stream().anyMatch(part -> in(part, hasCounts));
+    return isShortage || expression.parts().stream().anyMatch(this::in);
   }
 
-  private static boolean compares(Expr.Binary binary, boolean hasCounts) {
+  private boolean compares(Expr.Binary binary) {
     return switch (binary.operator()) {
       // "errors > 0.1 * requests" is a ratio.
-      case GREATER, GREATER_OR_EQUAL ->
-          isCount(binary.right(), hasCounts) && !isCount(binary.left(), hasCounts);
-      case LESS, LESS_OR_EQUAL -> isCount(binary.left(), hasCounts);
-      case EQUAL, NOT_EQUAL ->
-          isCount(binary.left(), hasCounts) || isCount(binary.right(), hasCounts);
+      case GREATER, GREATER_OR_EQUAL -> isCount(binary.right()) && !isCount(binary.left());
+      case LESS, LESS_OR_EQUAL -> isCount(binary.left());
+      case EQUAL, NOT_EQUAL -> isCount(binary.left()) || isCount(binary.right());
       // "expected unless reported" has no other condition.
       case UNLESS -> !hasComparison(binary.left());
       default -> false;
@@ -76,10 +65,9 @@ public final class Shortage {
   }
 
   /** Whether the value may depend on the number of samples or series. */
-  private static boolean isCount(Expr expression, boolean hasCounts) {
+  public boolean isCount(Expr expression) {
     return switch (expression) {
-      // Only recording rules have colons in their names, and they may record a count.
-      case Expr.VectorSelector selector -> hasCounts || selector.name().contains(":");
+      case Expr.VectorSelector selector -> counts.test(selector.name());
       case Expr.MatrixSelector _, Expr.Subquery _ -> true;
       case Expr.Aggregation all
           when all.aggregator() == Aggregator.SUM || all.aggregator() == Aggregator.COUNT ->
@@ -87,9 +75,9 @@ public final class Shortage {
       case Expr.Binary ratio
           when ratio.operator() == BinaryOperator.DIVIDE
               && ratio.right().type() == ExprType.VECTOR
-              && isCount(ratio.right(), hasCounts) ->
+              && isCount(ratio.right()) ->
           false;
-      default -> expression.parts().stream().anyMatch(part -> isCount(part, hasCounts));
+      default -> expression.parts().stream().anyMatch(this::isCount);
     };
   }
 }

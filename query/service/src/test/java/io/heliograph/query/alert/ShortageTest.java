@@ -18,13 +18,15 @@ class ShortageTest {
     "rate(x[1m]) < 10, true",
     "10 > sum(rate(x[1m])) / 60, true",
     "count(up) != 3, true",
-    "job:requests:rate1m < 10, true",
+    "requests_rate < 10, true",
+    "job:queue:max < 10, false",
     "queue > 5 or absent(queue), true",
     "time() - last_success > 3600, true",
     "expected unless reported, true"
   })
   void promql(String expression, boolean isShortage) {
-    assertThat(Shortage.inPromql(Parser.parse(expression))).isEqualTo(isShortage);
+    assertThat(new Shortage("requests_rate"::equals).in(Parser.parse(expression)))
+        .isEqualTo(isShortage);
   }
 
   @Test

@@ -1,7 +1,4 @@
 package io.heliograph.server.storage;
-import java.util.stream.Stream;
-import java.time.Instant;
-import java.nio.file.attribute.FileTime;
 
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileErrors;
@@ -15,7 +12,10 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The directory that one server owns, and its layout.
