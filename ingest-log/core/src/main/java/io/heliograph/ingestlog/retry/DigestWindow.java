@@ -37,9 +37,6 @@ final class DigestWindow {
 
   private final List<Spilled> files = new ArrayList<>();
 
-  /** For each tenant, a number that its last deletion mixes into its later digests. */
-  private final Map<String, Long> salts = new TreeMap<>();
-
   /** The digests of requests received up to {@link #GENERATION_NANOS} after the start. */
   private record Generation(long startUnixNanos, DigestSet digests) {}
 
@@ -55,8 +52,10 @@ final class DigestWindow {
     for (int remaining = in.size("generation count", GENERATIONS_MAX); remaining > 0; remaining--) {
       window.generations.add(new Generation(in.u64(), DigestSet.decode(in)));
     }
+    // The format has a list of tenants, which is written empty.
     for (int remaining = in.count(); remaining > 0; remaining--) {
-      window.salts.put(in.string(), in.varint());
+      var _ = in.string();
+      var _ = in.varint();
     }
     return window;
   }
@@ -67,11 +66,7 @@ final class DigestWindow {
       out.u64(generation.startUnixNanos());
       generation.digests().encode(out);
     }
-    out.varint(salts.size());
-    salts.forEach((tenant, salt) -> {
-      out.string(tenant);
-      out.varint(salt);
-    });
+    out.varint(0);
   }
 
   void decodeFiles(ByteInput in, int count) {
@@ -107,11 +102,6 @@ final class DigestWindow {
   long sizeBytes() {
     return generations.stream().mapToLong(each -> each.digests().sizeBytes()).sum()
         + (long) size() * DigestSet.ENCODED_DIGEST_BYTES;
-  }
-
-  /** The number that callers xor into the hashes of a tenant. */
-  long salt(String tenant) {
-    return salts.getOrDefault(tenant, 0L);
   }
 
   /** Adds a digest, and returns false if the window already has it. */
@@ -192,10 +182,5 @@ final class DigestWindow {
 
   private static boolean isExpired(long ageNanos, long ageNanosMax) {
     return ageNanos > ageNanosMax || ageNanos < -FUTURE_NANOS_MAX;
-  }
-
-  /** Makes all of a tenant's digests new again, so that deleted data can be sent again. */
-  void invalidate(String tenant) {
-    salts.merge(tenant, 1L, Long::sum);
   }
 }

@@ -122,26 +122,19 @@ class RetryFilterTest {
   }
 
   @Test
-  void deletion_letsItsTenantSendItsSignalAgain_once() {
-    List<IngestFrame> unaffected =
-        List.of(request(Signal.TRACES, "other", "a"), request(Signal.LOGS, "t", "a"));
-    unaffected.forEach(this::apply);
+  void retry_afterADeletion_isRemoved() {
     apply(request("a"));
 
     apply(deletion());
     filter.restore(filter.encode());
 
-    assertThat(apply(request("a"))).containsExactly("a");
     assertThat(apply(request("a"))).isEmpty();
-    assertThat(unaffected).allMatch(frame -> apply(frame).isEmpty());
   }
 
   @Test
-  void deletion_withoutAKnownSignal_keepsTheDigests() {
-    apply(request("a"));
-
-    apply(deletion(new byte[0]));
-    apply(deletion(new byte[] {9}));
+  void state_withAListOfTenants_keepsItsDigests() {
+    String window = "0101" + "01010000000000000001" + "69435a3c8eae1f533043d0c1";
+    filter.restore(HexFormat.of().parseHex("01" + "00" + "00" + window + "01017501"));
 
     assertThat(apply(request("a"))).isEmpty();
   }
@@ -163,8 +156,8 @@ class RetryFilterTest {
                 + "0101"
                 + "01010000000000000001"
                 + "69435a3c8eae1f533043d0c1"
-                + "01017401"
-                + "01010001017401"
+                + "00"
+                + "01010000"
                 + "00"
                 + "0000");
   }
@@ -201,10 +194,7 @@ class RetryFilterTest {
 
   /** Its selection is empty, which no store can decode. */
   private IngestFrame deletion() {
-    return deletion(DeletionPayload.begin(Signal.TRACES).toByteArray());
-  }
-
-  private IngestFrame deletion(byte[] payload) {
+    byte[] payload = DeletionPayload.begin(Signal.TRACES).toByteArray();
     return new IngestFrame(FrameKind.DELETION, "t", unixNanos, 1, payload, 0, payload.length, null);
   }
 
