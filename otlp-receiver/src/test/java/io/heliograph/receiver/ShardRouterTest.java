@@ -329,6 +329,43 @@ class ShardRouterTest {
     assertThat(storedItems()).isEqualTo(stored + movedSpans);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"TRACES", "LOGS", "PROFILES"})
+  void retry_in_a_new_period_reaches_the_same_shards_unless_it_is_very_late(Signal signal) {
+    long start = TimeUnit.DAYS.toNanos(1);
+    Periods periods = Periods.of(List.of(0, 1)).then(start, List.of(2));
+    map = new ShardMap(1, map.shards(), periods, periods, periods);
+    IngestFrame request = RequestDigests.stamp(requestAt(signal, start - TimeUnit.MINUTES.toNanos(1)), 0);
+
+    var _ = router.append(request.receivedAt(start - 1));
+    List<Integer> first = logs.stream().map(log -> log.frames().size()).toList();
+    var _ = router.append(request.receivedAt(start + TimeUnit.MINUTES.toNanos(15)));
+    assertThat(logs.stream().map(log -> log.frames().size()))
+        .isEqualTo(first.stream().map(frames -> 2 * frames).toList());
+    assertThat(logs.get(2).frames()).isEmpty();
+
+    var _ = router.append(request.receivedAt(start + TimeUnit.HOURS.toNanos(1)));
+    assertThat(logs.get(2).frames()).hasSize(1);
+  }
+
+  /** The log records are one with a UID and one without. */
+  private static IngestFrame requestAt(Signal signal, long unixNanos) {
+    if (signal == Signal.PROFILES) {
+      return profiles(new SentProfiles().cpu("service", unixNanos).sample("work", 7));
+    }
+    if (signal == Signal.TRACES) {
+      ResourceSpans.Builder spans = resourceSpans(100);
+      spans.getScopeSpansBuilder(0).getSpansBuilderList().forEach(span -> span.setEndTimeUnixNano(unixNanos));
+      return frame(signal, "t", ExportTraceServiceRequest.newBuilder().addResourceSpans(spans).build());
+    }
+    ExportLogsServiceRequest.Builder request = ExportLogsServiceRequest.newBuilder();
+    ScopeLogs.Builder scope = request.addResourceLogsBuilder().addScopeLogsBuilder();
+    scope.addLogRecordsBuilder().setTimeUnixNano(unixNanos);
+    KeyValue.Builder uid = scope.addLogRecordsBuilder().setTimeUnixNano(unixNanos).addAttributesBuilder();
+    uid.setKey("log.record.uid").getValueBuilder().setStringValue("id");
+    return frame(signal, "t", request.build());
+  }
+
   private static int homeAmong(int shards, long key) {
     return ShardMap.ofCount(shards).spans().at(RECEIVED).home(key);
   }

@@ -1,4 +1,5 @@
 package io.heliograph.base.shard;
+import java.util.concurrent.TimeUnit;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -11,8 +12,8 @@ import java.util.Set;
  * together they cover all time.
  *
  * <p>Stored data never moves between shards. A change of the shards starts a new period instead,
- * and a read must consider a key's home in every period that it touches. The receive time selects
- * the period of a span or a log record. A data point's own time selects its period.
+ * and a read must consider a key's home in every period that it touches. An item's own time
+ * selects its period, unless it is {@linkplain #ofItem very late} and no data point.
  *
  * <p>Example: shard 2 is added to [0, 1] at 12:00. Two thirds of the keys keep their home. A key
  * that moves from shard 0 has the {@link #homes} 2 and 0. For a range after 12:00, {@link #between}
@@ -21,6 +22,8 @@ import java.util.Set;
  * <p>Immutable.
  */
 public record Periods(List<Period> all) {
+
+  private static final long LATE_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
   public Periods {
     all = List.copyOf(all);
@@ -43,6 +46,18 @@ public record Periods(List<Period> all) {
   /** The period that contains a time. */
   public Period at(long unixNanos) {
     return all.get(indexAt(unixNanos));
+  }
+
+  /**
+   * The period of a span, a log record or a profile. Only the shard that has an item can recognize
+   * its retry, so a span of 11:59:58 belongs to the same period at 11:59:59 and at 12:00:04. An item
+   * that is over an hour late uses its receive time, or a removed shard would get data for good.
+   *
+   * @param itemUnixNanos 0 if the item has no time
+   */
+  public Period ofItem(long itemUnixNanos, long receivedUnixNanos) {
+    boolean isRecent = itemUnixNanos != 0 && itemUnixNanos >= receivedUnixNanos - LATE_NANOS_MAX;
+    return at(isRecent ? itemUnixNanos : receivedUnixNanos);
   }
 
   private int indexAt(long unixNanos) {

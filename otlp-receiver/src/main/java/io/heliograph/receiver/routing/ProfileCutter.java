@@ -1,4 +1,6 @@
 package io.heliograph.receiver.routing;
+import java.util.function.Function;
+import io.heliograph.base.shard.Periods;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -26,12 +28,17 @@ final class ProfileCutter {
 
   /** The parts are not partial frames, because each has a dictionary and cannot be joined. */
   static List<RoutedFrame> cut(IngestFrame frame, ShardMap map, int bytesMax) {
-    Period period = Signal.PROFILES.route().in(map).at(frame.receivedUnixNanos());
+    Periods periods = Signal.PROFILES.route().in(map);
+    Function<Profile, Integer> home =
+        one ->
+            periods
+                .ofItem(one.startUnixNanos() + one.durationNanos(), frame.receivedUnixNanos())
+                .home(one.origin().shardKey());
     Map<Integer, List<Profile>> byShard =
         RequestDecoder.decode(frame.payload(), frame.payloadOffset(), frame.payloadLength())
             .stream()
             .collect(
-                groupingBy(one -> period.home(one.origin().shardKey()), TreeMap::new, toList()));
+                groupingBy(home, TreeMap::new, toList()));
     List<RoutedFrame> parts = new ArrayList<>();
     byShard.forEach((shard, profiles) -> {
       if (byShard.size() == 1) {

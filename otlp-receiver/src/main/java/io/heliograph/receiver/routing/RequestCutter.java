@@ -109,7 +109,7 @@ final class RequestCutter {
    * @return empty if the parts exceed the limit
    */
   Optional<List<RoutedFrame>> cut() {
-    if (received.shards().size() == 1 && (key != Key.TARGET || periods.isSingle())) {
+    if (received.shards().size() == 1 && periods.isSingle()) {
       return Optional.of(List.of(new RoutedFrame(received.home(0), frame, false)));
     }
     int start = frame.payloadOffset();
@@ -176,14 +176,18 @@ final class RequestCutter {
       return MULTIPLE_SHARDS;
     }
     slice.clear();
+    long endUnixNanos = 0;
     item.reset(field.array(), field.offset(), field.length());
     // As everywhere in protobuf, the last occurrence of a field counts.
     while (item.nextField()) {
       if (item.tag() == OtlpTag.Span.TRACE_ID) {
         slice.wrap(item);
+      } else if (item.tag() == OtlpTag.Span.END_TIME_UNIX_NANO) {
+        endUnixNanos = item.fixed64();
       }
     }
-    return received.home(
+    Period period = periods.ofItem(endUnixNanos, frame.receivedUnixNanos());
+    return period.home(
         OtlpId.isTraceId(slice)
             ? ShardKeys.ofTrace(OtlpId.traceIdHigh(slice), OtlpId.traceIdLow(slice))
             : 0);
@@ -197,8 +201,9 @@ final class RequestCutter {
     if (!uid.isIn(record.array(), record.offset(), record.length())) {
       return homeOfOthers;
     }
-    return received.home(
-        ShardKeys.ofLogRecord(timeOf(record, OtlpTag.LogRecord.TIME_UNIX_NANO), uid.text()));
+    long unixNanos = timeOf(record, OtlpTag.LogRecord.TIME_UNIX_NANO);
+    Period period = periods.ofItem(unixNanos, frame.receivedUnixNanos());
+    return period.home(ShardKeys.ofLogRecord(unixNanos, uid.text()));
   }
 
   private int homeOfPoints(int depth, WireCursor field) {

@@ -145,7 +145,7 @@ public final class ShardRouter extends ForwardingLog {
         unixNanos == 0
             ? digest.getMostSignificantBits()
             : ShardKeys.ofLogRequest(firstResource(frame), unixNanos);
-    return map.logs().at(frame.receivedUnixNanos()).home(key);
+    return map.logs().ofItem(unixNanos, frame.receivedUnixNanos()).home(key);
   }
 
   /** The request's home shard or, if that is failing, a healthy shard if there is one. */
