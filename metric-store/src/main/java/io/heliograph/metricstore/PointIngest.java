@@ -1,4 +1,5 @@
 package io.heliograph.metricstore;
+import io.heliograph.storage.VolumeShares;
 
 import static java.util.Objects.requireNonNull;
 
@@ -143,6 +144,11 @@ final class PointIngest implements LogConsumer {
     return log.retries().duplicates(FrameKind.METRICS);
   }
 
+  @Override
+  public long digestBytes() {
+    return log.retries().fileBytes();
+  }
+
   /** The outcomes of deletions. */
   Outcomes<DeletedSeries> deletions() {
     return deletions.outcomes();
@@ -259,6 +265,7 @@ final class PointIngest implements LogConsumer {
       memory.measure(log.spans().sizeBytes());
       log.advance(partition, appliedOffset);
       log.retries().checkpointed(partition, checkpointedOffset(partition));
+      log.retries().fitFiles(guard.volume().tenantBytes(VolumeShares.DIGESTS));
       Instant now = clock.instant();
       heads.fitVolume(log, partition);
       if (guard.areWritesRejected() && Intervals.isOver(lastRetention, RETENTION_INTERVAL, now)) {

@@ -54,6 +54,11 @@ public interface LogConsumer {
     return 0;
   }
 
+  /** The size of the files by which it recognizes retries. Called from any thread. */
+  default long digestBytes() {
+    return 0;
+  }
+
   /**
    * The first offset whose frame the consumer would need again after a crash. Never decreases. The
    * log may delete the frames below it. Called from any thread.

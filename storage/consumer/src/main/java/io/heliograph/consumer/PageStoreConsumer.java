@@ -1,4 +1,6 @@
 package io.heliograph.consumer;
+import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.VolumeShares;
 
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.FileLinks;
@@ -110,6 +112,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   private final Intake<R> intake;
   private final PageStoreLogState logState;
   private final AppliedRowDeletions deletions;
+  private final RetentionGuard guard;
   private final LongSupplier nanoTime;
   private final long publishIntervalNanos;
   private final FrameReader reader = new FrameReader();
@@ -123,7 +126,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       PageStore<R> store,
       Intake<R> intake,
       PageStoreLogState logState,
-      LongSupplier nanoTime,
+      PageStoreEnvironment environment,
       Duration publishInterval) {
     this.signal = signal;
     this.store = store;
@@ -132,7 +135,8 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     this.deletions = new AppliedRowDeletions(store, logState, intake::deletion);
     deletions.resume();
     logState.reportGapsWithin(store.retention());
-    this.nanoTime = nanoTime;
+    this.guard = environment.guard();
+    this.nanoTime = environment.nanoTime();
     this.publishIntervalNanos = publishInterval.toNanos();
     this.publishedNanos = nanoTime.getAsLong();
   }
@@ -149,7 +153,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       PageStore<R> store =
           PageStore.open(signal.label(), directory, config, environment, intake::newRows, logState);
       return new PageStoreConsumer<>(
-          signal, store, intake, logState, environment.nanoTime(), config.publishInterval());
+          signal, store, intake, logState, environment, config.publishInterval());
     } catch (StorageException e) {
       logState.retries().close();
       intake.close();
@@ -223,6 +227,11 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public long duplicates() {
     return logState.retries().duplicates(FrameKind.of(signal));
+  }
+
+  @Override
+  public long digestBytes() {
+    return logState.retries().fileBytes();
   }
 
   @Override
@@ -351,6 +360,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       }
       store.work();
       logState.retries().checkpointed(partition, checkpointedOffset(partition));
+      logState.retries().fitFiles(guard.volume().tenantBytes(VolumeShares.DIGESTS));
     });
     if (store.needsSealingRetry()) {
       throw new RollBackException(

@@ -15,6 +15,9 @@ import java.util.Map;
 public record VolumeShares(
     Map<String, Long> tenantBytesBySignal, long openBytes, long evictedBytes) {
 
+  /** The digests of retries share the volume like a signal, whose tenants are the stores. */
+  public static final String DIGESTS = "digests";
+
   public static final VolumeShares UNLIMITED = new VolumeShares(Map.of(), Long.MAX_VALUE, 0);
 
   public VolumeShares {

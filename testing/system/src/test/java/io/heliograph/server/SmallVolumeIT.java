@@ -1,4 +1,5 @@
 package io.heliograph.server;
+import com.google.common.primitives.Longs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -197,6 +198,34 @@ class SmallVolumeIT {
         }
       }
     }
+  }
+
+  /** These spans compress so well that their digests, 13 bytes in each store, are the largest user. */
+  @Test
+  void digestsOfSmallSpans_stayWithinTheVolume() throws Exception {
+    try (SmallVolume _ = SmallVolume.mount(disk, VOLUME_MEBIBYTES);
+        HeliographServer server = start(Map.of());
+        ServerClient client = ServerClient.of(server)) {
+      repeat(500, () -> sendSmallSpans(client));
+
+      assertThat(call(client, "TraceService/ListServices", "{%s}".formatted(range(time - 9))))
+          .contains("\"spanCount\":\"10\"");
+    }
+  }
+
+  private void sendSmallSpans(ServerClient client) {
+    var request = ExportTraceServiceRequest.newBuilder();
+    var scope = request.addResourceSpansBuilder().addScopeSpansBuilder();
+    ByteString traceId = ByteString.copyFrom(randomBytes(16));
+    for (int i = 0; i < 10_000; i++) {
+      scope
+          .addSpansBuilder()
+          .setTraceId(traceId)
+          .setSpanId(ByteString.copyFrom(Longs.toByteArray(++time)))
+          .setStartTimeUnixNano(time)
+          .setEndTimeUnixNano(time);
+    }
+    retry(() -> client.send(request.build()));
   }
 
   @Test

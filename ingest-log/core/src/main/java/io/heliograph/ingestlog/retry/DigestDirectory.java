@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The files of digests in a store's directory. A file is durable before a commit lists it, and is
  * deleted only after a commit that does not. Confined to the consumer's thread, except for {@link
- * #snapshot}.
+ * #snapshot} and {@link #fileBytes}.
  */
 final class DigestDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(DigestDirectory.class);
@@ -97,6 +97,27 @@ final class DigestDirectory {
       LOG.warn("cannot list {}; unused digests will be deleted after the next start", directory, e);
     }
     open.forEach(file -> expired.remove(file.path()));
+  }
+
+  /** The size of all files on the volume, also of the expired ones. Thread-safe. */
+  long fileBytes() {
+    long bytes = 0;
+    try {
+      for (Path file : files()) {
+        bytes += sizeIfPresent(file);
+      }
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot measure the files in " + directory, e);
+    }
+    return bytes;
+  }
+
+  private static long sizeIfPresent(Path file) throws IOException {
+    try {
+      return Files.size(file);
+    } catch (NoSuchFileException e) {
+      return 0;
+    }
   }
 
   long sizeBytes() {

@@ -166,6 +166,15 @@ final class DigestWindow {
         .forEach(file -> remove(file, offset));
   }
 
+  int fileCount() {
+    return files.size();
+  }
+
+  /** Shortens the period by one file, which the next checkpoint may delete. */
+  void removeOldestFile() {
+    remove(files.getFirst(), 0);
+  }
+
   private void append(Spilled file) {
     file.digests().follow(files.isEmpty() ? null : files.getLast().digests());
     files.add(file);

@@ -1,4 +1,5 @@
 package io.heliograph.ingestlog.retry;
+import static java.util.Comparator.comparingInt;
 
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.encoding.ByteInput;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The decisions depend only on the log, so all stores and replicas agree on them. A deletion
  * keeps the digests, or a retry would bring its items back, and count the other items twice.
  *
- * <p>Confined to the consumer's thread, except for {@link #duplicates} and {@link #snapshot}.
+ * <p>Confined to the consumer's thread, except for the methods marked thread-safe.
  */
 public final class RetryFilter implements AutoCloseable {
   /*
@@ -210,6 +211,26 @@ public final class RetryFilter implements AutoCloseable {
     directory.checkpointed(offset);
     memory.chargeTotal(
         "digests", directory.sizeBytes() + allWindows().mapToLong(DigestWindow::sizeBytes).sum());
+  }
+
+  /** The size of the files of digests. Thread-safe. */
+  public long fileBytes() {
+    return directory.fileBytes();
+  }
+
+  /**
+   * Deletes the oldest files above the store's share of a full volume. The expired ones go first,
+   * because only a replay after a crash would need them. Called on each tick.
+   */
+  public void fitFiles(long bytesMax) {
+    if (bytesMax == Long.MAX_VALUE || fileBytes() <= bytesMax) {
+      return;
+    }
+    directory.checkpointed(Long.MAX_VALUE);
+    while (fileBytes() > bytesMax && allWindows().anyMatch(window -> window.fileCount() > 0)) {
+      allWindows().max(comparingInt(DigestWindow::fileCount)).orElseThrow().removeOldestFile();
+      directory.checkpointed(Long.MAX_VALUE);
+    }
   }
 
   private Stream<DigestWindow> allWindows() {

@@ -183,6 +183,23 @@ class RepeatedItemsTest {
   }
 
   @Test
+  void fullVolume_takesTheOldestFile_andKeepsTheNewerDigests() throws IOException {
+    apply(spans("a"));
+    fillMemory("first");
+    apply(spans("b"));
+    fillMemory("second");
+    apply(spans("c"));
+    long bytes = filter.fileBytes();
+    filter.fitFiles(bytes);
+    assertThat(FileLinks.children(files.path("/"))).hasSize(2);
+
+    filter.fitFiles(bytes - 1);
+
+    assertThat(filter.fileBytes()).isBetween(6_000_000L, bytes - 6_000_000L);
+    assertThat(apply(spans("c", "b", "a"))).containsExactly("a");
+  }
+
+  @Test
   void corruptFile_costsOnlyItsDigests() throws IOException {
     apply(spans("a"));
     fillMemory("first");

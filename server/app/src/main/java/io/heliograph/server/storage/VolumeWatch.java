@@ -1,4 +1,5 @@
 package io.heliograph.server.storage;
+import io.heliograph.storage.VolumeShares;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.DiskSpace;
@@ -85,6 +86,9 @@ public final class VolumeWatch implements AutoCloseable {
       measuredFreeBytes = freeBytes;
       Map<String, List<Long>> localBytes = new HashMap<>();
       storage.signalStores().forEach(it -> localBytes.put(it.signal().label(), localBytes(it)));
+      localBytes.put(
+          VolumeShares.DIGESTS,
+          storage.signalStores().stream().map(it -> it.consumer().digestBytes()).toList());
       limit.update(localBytes, logBytes);
     }
     storage.guard().drops().save();
