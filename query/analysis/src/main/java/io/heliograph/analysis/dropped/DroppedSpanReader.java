@@ -32,6 +32,11 @@ import java.util.stream.Stream;
  */
 public final class DroppedSpanReader {
 
+  public static final Comparator<DroppedSpans> LARGEST_FIRST =
+      Comparator.comparingDouble(DroppedSpans::getRatio)
+          .reversed()
+          .thenComparing(DroppedSpans::getService);
+
   /** An SDK reports a loss with its next export of metrics, by default within this time. */
   private static final long EXPORT_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
 
@@ -89,10 +94,7 @@ public final class DroppedSpanReader {
                     all.getOrDefault(one.getKey(), Counts.NONE))
                 .setQuery(alertQuery(one.getKey()))
                 .build())
-        .sorted(
-            Comparator.comparingDouble(DroppedSpans::getRatio)
-                .reversed()
-                .thenComparing(DroppedSpans::getService))
+        .sorted(LARGEST_FIRST)
         .toList();
   }
 

@@ -1,4 +1,5 @@
 package io.heliograph.analysis.slo;
+import io.heliograph.analysis.dropped.DroppedSpanReader;
 
 import io.heliograph.analysis.slo.objective.Indicator;
 import io.heliograph.analysis.slo.objective.IndicatorChecks;
@@ -80,7 +81,7 @@ final class CountChecks {
         checkProportions();
       }
       checks.probes().forEach(this::probe);
-      droppedSpans(checks).forEach(this::checkDropped);
+      checkDropped(droppedSpans(checks));
       checks.firstValues().ifPresent(this::checkFirstValues);
     } catch (EvaluationException e) {
       markUncertain("The counts could not be checked: " + e.getMessage());
@@ -128,14 +129,24 @@ final class CountChecks {
         .distinct()
         .flatMap(environment -> queries.droppedSpans("", environment, start, end).stream())
         .filter(lost -> ofSpans.stream().anyMatch(one -> one.mayCountSpansOf(lost.getService())))
-        .limit(DROPPING_SERVICES_MAX)
+        .sorted(DroppedSpanReader.LARGEST_FIRST)
         .toList();
   }
 
   /** Queues overflow in a spike, so all of the lost spans may have been bad events. */
-  private void checkDropped(DroppedSpans dropped) {
-    notices.add(dropped.getSummary() + " Their events are missing from the budget.");
-    isUncertain |= dropped.getRatio() > BUDGET_ERROR_MAX * objective.budget();
+  private void checkDropped(List<DroppedSpans> losses) {
+    List<String> services = losses.stream().map(DroppedSpans::getService).distinct().toList();
+    for (DroppedSpans lost : losses) {
+      if (services.indexOf(lost.getService()) < DROPPING_SERVICES_MAX) {
+        notices.add(lost.getSummary() + " Their events are missing from the budget.");
+      }
+      isUncertain |= lost.getRatio() > BUDGET_ERROR_MAX * objective.budget();
+    }
+    if (services.size() > DROPPING_SERVICES_MAX) {
+      notices.add(
+          "SDKs lost spans in %d services. Only the %d with the largest shares are named."
+              .formatted(services.size(), DROPPING_SERVICES_MAX));
+    }
   }
 
   private void probe(Probe probe) {

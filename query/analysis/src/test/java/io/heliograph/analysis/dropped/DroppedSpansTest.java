@@ -87,6 +87,10 @@ class DroppedSpansTest {
         "prod",
         spike(PROCESSED, 0, 1e9),
         spike(PROCESSED, 20, 1, error("already_shutdown")));
+    for (int i = 1; i <= 7; i++) {
+      Metric lost = spike(PROCESSED, 20, 100 * i, error("queue_full"));
+      send("worker" + i, i < 7 ? "eu" : "us", spike(PROCESSED, 0, 9_000), lost);
+    }
     fixture.tick();
   }
 
@@ -230,6 +234,21 @@ class DroppedSpansTest {
         .filteredOn(notice -> notice.startsWith("The SDK of "))
         .map(notice -> notice.substring(11, notice.indexOf(" lost")))
         .isEqualTo(Splitter.on(' ').omitEmptyStrings().splitToList(services));
+  }
+
+  @Test
+  void promqlSlo_namesTheLargestLossesOfAllEnvironments_andCountsTheRest() {
+    String calls = "traces_spanmetrics_calls_total{deployment_environment_name=";
+    Slo.Builder slo = Slo.newBuilder().setTitle("ratio").setTargetPercent(99);
+    slo.getRatioBuilder().setGood(calls + "\"eu\"}").setTotal(calls + "\"us\"}");
+
+    List<String> notices = status(slo).getNoticesList();
+
+    assertThat(notices)
+        .filteredOn(notice -> notice.startsWith("The SDK of "))
+        .map(notice -> notice.substring(11, notice.indexOf(" lost")))
+        .containsExactly("worker7", "worker6", "worker5", "worker4", "worker3");
+    assertThat(notices).anyMatch(notice -> notice.startsWith("SDKs lost spans in 7 services."));
   }
 
   private static SloStatus status(Slo.Builder slo) {
