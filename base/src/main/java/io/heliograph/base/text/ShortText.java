@@ -7,9 +7,11 @@ public final class ShortText {
 
   /** The start of a text. */
   public static String prefix(String text, int lengthMax) {
-    return text.codePointCount(0, text.length()) <= lengthMax
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, lengthMax));
+    int end = 0;
+    for (int left = lengthMax; left > 0 && end < text.length(); left--) {
+      end += Character.charCount(text.codePointAt(end));
+    }
+    return text.substring(0, end);
   }
 
   /** The start of a text, followed by an ellipsis if the text is longer. */

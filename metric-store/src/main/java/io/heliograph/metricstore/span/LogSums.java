@@ -33,7 +33,8 @@ final class LogSums {
     return quantized(isClear ? log : StrictMath.log(millis));
   }
 
-  private static double quantized(double value) {
+  /** Sums of multiples of 2<sup>-20</sup> do not depend on their order. */
+  static double quantized(double value) {
     return Math.rint(value / QUANTUM) * QUANTUM;
   }
 

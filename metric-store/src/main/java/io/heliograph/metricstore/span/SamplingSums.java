@@ -17,13 +17,8 @@ final class SamplingSums {
 
   /** Adds a span that stands for itself and for some others, which sampling has omitted. */
   void add(double others) {
-    omitted += exact(others);
-    omissionChances += exact(others / (others + 1));
-  }
-
-  /** Sums of multiples of 2<sup>-20</sup> do not depend on their order. */
-  private static double exact(double value) {
-    return Math.rint(value * 0x1p20) * 0x1p-20;
+    omitted += LogSums.quantized(others);
+    omissionChances += LogSums.quantized(others / (others + 1));
   }
 
   /**
