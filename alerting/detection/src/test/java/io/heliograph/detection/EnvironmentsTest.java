@@ -120,6 +120,24 @@ class EnvironmentsTest {
     assertThat(openAfter(2 * MINUTE)).containsExactly("a@" + to);
   }
 
+  /** The other environment has six times the traffic, and swings by a fraction every 2 minutes. */
+  @ParameterizedTest
+  @CsvSource({"0, 7, false", "0, 6, true", "0.15, 7, true"})
+  void smallGain_isAMove_onlyInASteadyEnvironment(double swing, int factor, boolean isDrop) {
+    traffic.with("shop@prod-us", "get", 50).with("shop@prod-eu", "get", 300);
+    for (int i = 0; i < 25 * 30; i++) {
+      change(new Change(1 + (i % 2 == 0 ? swing : -swing), 0, 1), "shop@prod-eu");
+      traffic.feed(detector, 2 * MINUTE);
+    }
+    detector = Detector.decode(DetectorSettings.STANDARD, detector.encode());
+
+    change(SILENT, "shop@prod-us");
+    change(new Change(factor / 6.0, 0, 1), "shop@prod-eu");
+
+    assertThat(traffic.feed(detector, 10 * MINUTE).isEmpty()).isEqualTo(!isDrop);
+    assertThat(openAfter(1)).isEqualTo(isDrop ? List.of("shop@prod-us") : List.of());
+  }
+
   @Test
   void failover_isNoDrop_butAnOutageAfterItIs() {
     train(Traffic.DAY + 60 * MINUTE, "shop@prod-us", "shop@prod-eu");

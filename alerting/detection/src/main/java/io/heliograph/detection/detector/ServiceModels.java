@@ -97,11 +97,15 @@ final class ServiceModels {
   void measureRates() {
     double calls = 0;
     double callsPerSpan = 1;
+    double baseline = 0;
+    double drift = 0;
     for (OperationModel operation : operations) {
+      baseline += operation.baselineCalls();
+      drift += operation.driftCalls();
       calls += (double) operation.countedCalls();
       callsPerSpan = Math.max(callsPerSpan, operation.spanWeight());
     }
-    rates = rates.next(calls, callsPerSpan);
+    rates = rates.next(calls, callsPerSpan, baseline, drift);
   }
 
   Rates rates() {

@@ -16,8 +16,8 @@ import java.util.TreeSet;
  *
  * <p>Example: cart had 100 calls per step without an environment, and now has 100 in {@code qa}.
  * That is a move. It is a drop if staging keeps the 100 calls that it had before, or if a load test
- * raises them to 5,000. It is also a drop if staging goes from 1,000 to 1,100, because it could do
- * that by itself.
+ * raises them to 5,000. If staging goes from 1,000 to 1,100, it is a move only if staging is
+ * steady. One that varies by 50 from minute to minute could do that by itself.
  */
 final class TrafficMoves {
 
@@ -26,6 +26,9 @@ final class TrafficMoves {
 
   /** An environment has gained traffic if it has this multiple of its earlier calls. */
   private static final double GAIN_MIN = 1.25;
+
+  /** A smaller gain must exceed the environment's baseline by so many standard deviations. */
+  private static final double GAIN_DEVIATIONS = 4;
 
   /** A service needs an explanation below this fraction of its baseline. */
   private static final double REMAINING_MAX = 0.85;
@@ -96,9 +99,12 @@ final class TrafficMoves {
     Rates total = own;
     for (EnvironmentDetector other : all) {
       Rates rates = other.equals(source) ? Rates.NONE : rates(other, services);
-      if (rates.recent() > GAIN_MIN * rates.earlier() + rates.spread()) {
+      boolean isLarge = rates.recent() > GAIN_MIN * rates.earlier() + rates.spread();
+      double noise = StrictMath.hypot(rates.spread() / 3, rates.drift());
+      if (isLarge || rates.recent() > rates.baseline() + GAIN_DEVIATIONS * noise) {
         targets.add(other);
-        total = total.plus(rates);
+        // A small gain can be less than the half hour's part of the daily cycle.
+        total = total.plus(isLarge ? rates : rates.sinceBaseline());
       }
     }
     boolean addsUp =

@@ -295,6 +295,12 @@ public final class OperationModel extends Monitor {
     return traffic.baselineCalls();
   }
 
+  /** The standard deviation of the calls around their baseline, beyond sampling noise. */
+  public double driftCalls() {
+    // At a time that may be closed, the baseline is only the last step's count.
+    return baselineCalls() * (season.mayClose() ? 1 : traffic.drift());
+  }
+
   /** The calls per step in about the last minute. */
   public double currentCalls() {
     return traffic.currentCalls();

@@ -111,7 +111,7 @@ final class TrafficModel extends WindowedModel {
   }
 
   /** The standard deviation of a step's calls beyond sampling noise, relative to the baseline. */
-  private double drift() {
+  double drift() {
     return Math.sqrt(drift[0].variance());
   }
 
