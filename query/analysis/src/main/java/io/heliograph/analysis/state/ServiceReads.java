@@ -33,8 +33,7 @@ final class ServiceReads {
       Map.of(
           "", EnumSet.complementOf(EnumSet.of(SpanWork.RUN, SpanWork.MESSAGE, SpanWork.REQUEST)));
 
-  private static final Set<SpanWork> NO_WORK =
-      Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
+  static final Set<SpanWork> NO_WORK = Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
 
   /** Fractions of long spans are summed, so another order could change a figure's last digits. */
   private static final Comparator<Completed> ORDER =
@@ -83,6 +82,7 @@ final class ServiceReads {
       ShortPauses.read(reading, subjects);
     }
     followRenames();
+    MovedTraffic.read(reading, subjects);
     subjects.values().removeIf(ServiceWork::isGone);
     return subjects;
   }

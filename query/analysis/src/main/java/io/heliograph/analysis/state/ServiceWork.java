@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -92,6 +94,7 @@ final class ServiceWork {
 
   private final SortedMap<String, RequestHistory> jobs = new TreeMap<>();
   private final Map<String, RunStarts> runStarts = new HashMap<>();
+  private final Set<WorkKind> retired = EnumSet.noneOf(WorkKind.class);
   private final KnownWork.Of known;
   private BiFunction<String, Activity, Activity> refinement = (_, activity) -> activity;
 
@@ -132,6 +135,12 @@ final class ServiceWork {
    */
   void refine(BiFunction<String, Activity, Activity> narrower) {
     refinement = narrower;
+    histories = null;
+  }
+
+  /** Expects no more of a kind of traffic, so that its pause is no silence. */
+  void retire(WorkKind kind) {
+    retired.add(kind);
     histories = null;
   }
 
@@ -277,14 +286,15 @@ final class ServiceWork {
     Activity recorded = isJob ? known.runs(part.name) : known.traffic(work);
     long end = timeline.end;
     var narrower = refinement;
-    return calendar.knowing(
-        ofSteps ->
-            recorded
-                .filter(one -> (isJob ? one.end() : one.start()) <= end)
-                .with(narrower.apply(work, ofSteps)),
-        Optional.ofNullable(isJob ? known.stated().get(part.name) : null),
-        runStarts.getOrDefault(part.name, RunStarts.UNREAD),
-        known.acceptedAt());
+    return (retired.contains(part.kind) ? calendar.retiringAfter(-1) : calendar)
+        .knowing(
+            ofSteps ->
+                recorded
+                    .filter(one -> (isJob ? one.end() : one.start()) <= end)
+                    .with(narrower.apply(work, ofSteps)),
+            Optional.ofNullable(isJob ? known.stated().get(part.name) : null),
+            runStarts.getOrDefault(part.name, RunStarts.UNREAD),
+            known.acceptedAt());
   }
 
   /** Whether another job had its first run when this one's guessed schedule missed its first. */

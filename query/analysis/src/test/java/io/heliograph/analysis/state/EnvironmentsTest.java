@@ -59,7 +59,17 @@ class EnvironmentsTest {
   }
 
   private void send(String namespace, String environment, int from, int minutes, int failingFrom) {
-    int perMinute = environment.equals("staging") ? 60 : 30;
+    send(
+        namespace,
+        environment,
+        from,
+        minutes,
+        failingFrom,
+        environment.equals("staging") ? 60 : 30);
+  }
+
+  private void send(
+      String namespace, String environment, int from, int minutes, int failingFrom, int perMinute) {
     TracesData.Builder data = TracesData.newBuilder();
     var spans =
         data.addResourceSpansBuilder()
@@ -81,7 +91,7 @@ class EnvironmentsTest {
           .getStatusBuilder()
           .setCodeValue(i >= perMinute * failingFrom ? 2 : 0);
     }
-    cluster.send(perMinute / 60, Signal.TRACES, QueryFixture.TENANT, data.build());
+    cluster.send(perMinute / 60 % 2, Signal.TRACES, QueryFixture.TENANT, data.build());
     cluster.tick();
   }
 
@@ -179,6 +189,31 @@ class EnvironmentsTest {
                 .getStates(0)
                 .getState())
         .isEqualTo(isSilent ? SubjectState.State.STATE_SILENT : SubjectState.State.STATE_NORMAL);
+  }
+
+  /** At minute 202, the 120 requests per minute of prod-us stop. */
+  @ParameterizedTest
+  @CsvSource({
+    // The requests per minute of prod-eu before and after; the minute of the query
+    "0, 120, 205, IDLE",
+    "600, 720, 205, IDLE",
+    "600, 720, 225, IDLE",
+    "600, 720, 440, IDLE",
+    "600, 600, 440, SILENT",
+    "600, 1200, 205, SILENT"
+  })
+  void traffic_that_moves_to_another_environment_is_not_silent(
+      int before, int after, int now, String state) {
+    advanceTo(now);
+    send("", "prod-us", 0, 202, now, 120);
+    send("", "prod-eu", 160, 202, now, before);
+    send("", "prod-eu", 202, Math.min(now, 225), now, after);
+
+    assertThat(state(Subjects.SUBJECTS_SERVICES, "prod-us")).startsWith("STATE_" + state);
+    if (now <= 225) {
+      assertThat(state(Subjects.SUBJECTS_SERVICES, "").contains("SILENT"))
+          .isEqualTo(state.equals("SILENT"));
+    }
   }
 
   @Test
