@@ -1,5 +1,4 @@
 package io.heliograph.metricstore;
-import io.heliograph.storage.VolumeShares;
 
 import static java.util.Objects.requireNonNull;
 
@@ -30,6 +29,7 @@ import io.heliograph.metricstore.write.RetentionDecisions;
 import io.heliograph.storage.Intervals;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.SizeDrops;
+import io.heliograph.storage.VolumeShares;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

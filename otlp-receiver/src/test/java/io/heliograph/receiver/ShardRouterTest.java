@@ -335,7 +335,8 @@ class ShardRouterTest {
     long start = TimeUnit.DAYS.toNanos(1);
     Periods periods = Periods.of(List.of(0, 1)).then(start, List.of(2));
     map = new ShardMap(1, map.shards(), periods, periods, periods);
-    IngestFrame request = RequestDigests.stamp(requestAt(signal, start - TimeUnit.MINUTES.toNanos(1)), 0);
+    IngestFrame request =
+        RequestDigests.stamp(requestAt(signal, start - TimeUnit.MINUTES.toNanos(1)), 0);
 
     var _ = router.append(request.receivedAt(start - 1));
     List<Integer> first = logs.stream().map(log -> log.frames().size()).toList();
@@ -355,13 +356,18 @@ class ShardRouterTest {
     }
     if (signal == Signal.TRACES) {
       ResourceSpans.Builder spans = resourceSpans(100);
-      spans.getScopeSpansBuilder(0).getSpansBuilderList().forEach(span -> span.setEndTimeUnixNano(unixNanos));
-      return frame(signal, "t", ExportTraceServiceRequest.newBuilder().addResourceSpans(spans).build());
+      spans
+          .getScopeSpansBuilder(0)
+          .getSpansBuilderList()
+          .forEach(span -> span.setEndTimeUnixNano(unixNanos));
+      return frame(
+          signal, "t", ExportTraceServiceRequest.newBuilder().addResourceSpans(spans).build());
     }
     ExportLogsServiceRequest.Builder request = ExportLogsServiceRequest.newBuilder();
     ScopeLogs.Builder scope = request.addResourceLogsBuilder().addScopeLogsBuilder();
     scope.addLogRecordsBuilder().setTimeUnixNano(unixNanos);
-    KeyValue.Builder uid = scope.addLogRecordsBuilder().setTimeUnixNano(unixNanos).addAttributesBuilder();
+    KeyValue.Builder uid =
+        scope.addLogRecordsBuilder().setTimeUnixNano(unixNanos).addAttributesBuilder();
     uid.setKey("log.record.uid").getValueBuilder().setStringValue("id");
     return frame(signal, "t", request.build());
   }

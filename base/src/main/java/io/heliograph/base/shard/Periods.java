@@ -1,19 +1,19 @@
 package io.heliograph.base.shard;
-import java.util.concurrent.TimeUnit;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The periods of one signal, oldest first. Each names the shards that receive the signal, and
  * together they cover all time.
  *
  * <p>Stored data never moves between shards. A change of the shards starts a new period instead,
- * and a read must consider a key's home in every period that it touches. An item's own time
- * selects its period, unless it is {@linkplain #ofItem very late} and no data point.
+ * and a read must consider a key's home in every period that it touches. An item's own time selects
+ * its period, unless it is {@linkplain #ofItem very late} and no data point.
  *
  * <p>Example: shard 2 is added to [0, 1] at 12:00. Two thirds of the keys keep their home. A key
  * that moves from shard 0 has the {@link #homes} 2 and 0. For a range after 12:00, {@link #between}
@@ -50,8 +50,9 @@ public record Periods(List<Period> all) {
 
   /**
    * The period of a span, a log record or a profile. Only the shard that has an item can recognize
-   * its retry, so a span of 11:59:58 belongs to the same period at 11:59:59 and at 12:00:04. An item
-   * that is over an hour late uses its receive time, or a removed shard would get data for good.
+   * its retry, so a span of 11:59:58 belongs to the same period at 11:59:59 and at 12:00:04. An
+   * item that is over an hour late uses its receive time, or a removed shard would get data for
+   * good.
    *
    * @param itemUnixNanos 0 if the item has no time
    */

@@ -1,6 +1,4 @@
 package io.heliograph.receiver.routing;
-import java.util.function.Function;
-import io.heliograph.base.shard.Periods;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -8,7 +6,7 @@ import static java.util.stream.Collectors.toList;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.profile.RequestEncoder;
-import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Periods;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
@@ -17,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Cuts a frame of profiles by resource, so that one shard gets all profiles of a process. A running
@@ -37,8 +36,7 @@ final class ProfileCutter {
     Map<Integer, List<Profile>> byShard =
         RequestDecoder.decode(frame.payload(), frame.payloadOffset(), frame.payloadLength())
             .stream()
-            .collect(
-                groupingBy(home, TreeMap::new, toList()));
+            .collect(groupingBy(home, TreeMap::new, toList()));
     List<RoutedFrame> parts = new ArrayList<>();
     byShard.forEach((shard, profiles) -> {
       if (byShard.size() == 1) {

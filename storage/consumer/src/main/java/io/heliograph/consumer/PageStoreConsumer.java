@@ -1,6 +1,4 @@
 package io.heliograph.consumer;
-import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.VolumeShares;
 
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.FileLinks;
@@ -21,6 +19,8 @@ import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.ingestlog.Watermark;
+import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.VolumeShares;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;

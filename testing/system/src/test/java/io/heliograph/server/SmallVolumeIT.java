@@ -1,9 +1,9 @@
 package io.heliograph.server;
-import com.google.common.primitives.Longs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.FlushRequest;
@@ -200,7 +200,7 @@ class SmallVolumeIT {
     }
   }
 
-  /** These spans compress so well that their digests, 13 bytes in each store, are the largest user. */
+  /** These spans compress well, but their digests alone would take 59 MB in the trace store. */
   @Test
   void digestsOfSmallSpans_stayWithinTheVolume() throws Exception {
     try (SmallVolume _ = SmallVolume.mount(disk, VOLUME_MEBIBYTES);

@@ -6,8 +6,6 @@ import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The digests of one signal's recent requests or items. The newest are in memory, and the others in

@@ -1,4 +1,5 @@
 package io.heliograph.ingestlog.retry;
+
 import static java.util.Comparator.comparingInt;
 
 import com.google.common.util.concurrent.AtomicLongMap;
@@ -10,7 +11,6 @@ import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
-import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the requests, spans and log records that a store has already received from its frames.
- * The decisions depend only on the log, so all stores and replicas agree on them. A deletion
- * keeps the digests, or a retry would bring its items back, and count the other items twice.
+ * The decisions depend only on the log, so all stores and replicas agree on them. A deletion keeps
+ * the digests, or a retry would bring its items back, and count the other items twice.
  *
  * <p>Confined to the consumer's thread, except for the methods marked thread-safe.
  */

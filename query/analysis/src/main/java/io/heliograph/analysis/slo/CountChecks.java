@@ -1,6 +1,6 @@
 package io.heliograph.analysis.slo;
-import io.heliograph.analysis.dropped.DroppedSpanReader;
 
+import io.heliograph.analysis.dropped.DroppedSpanReader;
 import io.heliograph.analysis.slo.objective.Indicator;
 import io.heliograph.analysis.slo.objective.IndicatorChecks;
 import io.heliograph.analysis.slo.objective.MetricSelector;

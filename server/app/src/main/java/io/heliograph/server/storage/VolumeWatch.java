@@ -1,11 +1,11 @@
 package io.heliograph.server.storage;
-import io.heliograph.storage.VolumeShares;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.consumer.SignalStore;
 import io.heliograph.ingestlog.LogStatistics;
+import io.heliograph.storage.VolumeShares;
 import io.heliograph.storage.lifetime.VolumeLimit;
 import io.heliograph.storage.remote.SealedUnit;
 import java.time.Duration;
