@@ -1,5 +1,6 @@
 package io.heliograph.bench.firm;
 
+import java.time.temporal.ChronoUnit;
 import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.server.ServerUnderTest;
@@ -22,10 +23,13 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A server with a firm's documents and its live telemetry. Confined to one thread. */
-final class Firm implements AutoCloseable {
+public final class Firm  implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int LAG_MAX = 10;
+
+  /** The telemetry that the server gets before the measurement. */
+  private static final Duration HISTORY = Duration.ofMinutes(30);
 
   /** A condition to poll. */
   @FunctionalInterface
@@ -39,7 +43,7 @@ final class Firm implements AutoCloseable {
   final FirmLoad load;
   final Webhooks webhooks = new Webhooks();
   final ServerUnderTest server;
-  final Path directory;
+  private final Path directory;
 
   private final FirmDocuments documents;
   private final ExecutorService sender = Executors.newSingleThreadExecutor();
@@ -48,54 +52,37 @@ final class Firm implements AutoCloseable {
   private List<String> memberTokens = List.of();
 
   /**
-   * Starts a server with authentication, and otherwise with default settings and these.
+   * Starts a server with authentication, and otherwise with default settings.
    *
-   * @param start the time of the first telemetry
+   * @param scale the share of the full size
    */
-  Firm(
-      ServerCommandLine command,
-      Path directory,
-      List<String> settings,
-      FirmSize size,
-      long seed,
-      Instant start)
+  public Firm(ServerCommandLine command, Path directory, double scale, long seed)
       throws IOException, InterruptedException {
-    this.size = size;
+    Instant start = Instant.now().minus(HISTORY).truncatedTo(ChronoUnit.SECONDS);
+    Path adminToken = directory.resolve("admin.token");
+    this.size = new FirmSize(scale);
     this.directory = directory;
     this.fleet = Fleet.of(FleetShape.of(seed, size.count(Dimension.SERVICES)));
     this.server =
-        ServerUnderTest.start(command, directory, withAuthentication(directory, settings));
+        ServerUnderTest.start(command, directory, List.of(ServerUnderTest.SELF_TELEMETRY, "--set=auth.enabled=true", "--set=auth.admin-token-file=" + adminToken));
     this.api =
-        new FirmApi(server.queryPort(), Files.readString(directory.resolve("admin.token")).strip());
+        new FirmApi(server.queryPort(), Files.readString(adminToken).strip());
     this.load =
         new FirmLoad(
             FleetSimulation.startingAt(fleet, start), size, server.otlpHttp(), api.token());
     this.documents = new FirmDocuments(api, fleet, size, webhooks);
   }
 
-  static List<String> withAuthentication(Path directory, List<String> settings) {
-    return Stream.concat(
-            settings.stream(),
-            Stream.of(
-                ServerUnderTest.SELF_TELEMETRY,
-                "--set=auth.enabled=true",
-                "--set=auth.admin-token-file=" + directory.resolve("admin.token")))
-        .toList();
-  }
 
-  void fill() throws IOException, InterruptedException {
-    startLoad();
-    createDocuments();
-  }
 
-  /** Sends the history, continues in real time, and stores the past incidents. */
-  void startLoad() throws IOException, InterruptedException {
+  /** Sends the history, continues in real time, and stores the incidents and the documents. */
+  public void fill() throws IOException, InterruptedException {
     report("sending the history");
     // A rate needs two points of each series.
     Instant seriesStart =
         Instant.now().minus(FleetSimulation.INTERVAL.multipliedBy(2L * FirmLoad.TURNS));
     while (load.time().plus(FleetSimulation.INTERVAL).isBefore(Instant.now())) {
-      load.send(FirmLoad.TURNS, load.time().isAfter(seriesStart));
+      load.send( load.time().isAfter(seriesStart));
     }
     sending =
         sender.submit(() -> {
@@ -108,12 +95,10 @@ final class Firm implements AutoCloseable {
     if (size.count(Dimension.INCIDENTS) > 1) {
       storeIncidents();
     }
-  }
-
-  void createDocuments() throws IOException, InterruptedException {
     report("creating the documents");
     memberTokens = documents.createAll();
   }
+
 
   private void storeIncidents() throws IOException, InterruptedException {
     report("storing the incidents");
@@ -178,15 +163,15 @@ final class Firm implements AutoCloseable {
         / 1e9;
   }
 
-  /** Forces a full garbage collection, and leaves a class histogram in {@code heap-NAME.txt}. */
-  double liveHeapMegabytes(String name) throws IOException, InterruptedException {
+  /** Forces a full garbage collection, and leaves a class histogram in {@code heap.txt}. */
+  double liveHeapMegabytes() throws IOException, InterruptedException {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
             Long.toString(server.process().pid()),
             "GC.class_histogram");
     try (MeasuredProcess jcmd =
-        MeasuredProcess.start(command, directory.resolve("heap-" + name + ".txt"))) {
+        MeasuredProcess.start(command, directory.resolve("heap.txt"))) {
       String histogram = jcmd.awaitOutput().strip();
       return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / 1e6;
     }

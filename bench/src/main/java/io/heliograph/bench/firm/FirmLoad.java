@@ -54,15 +54,15 @@ final class FirmLoad implements AutoCloseable {
   /** Waits for the end of the next interval, and sends it. */
   void sendWhenDue() throws IOException, InterruptedException {
     Thread.sleep(exporter.untilNext());
-    send(TURNS, true);
+    send(true);
   }
 
-  /** Sends the next interval, with one of this many parts of the series and streams. */
-  void send(int turns, boolean withSeries) throws IOException, InterruptedException {
+  /** Sends the next interval, with one of {@link #TURNS} parts of the series and streams. */
+  void send(boolean withSeries) throws IOException, InterruptedException {
     if (cause.isEmpty() && !time().isBefore(outageStart)) {
       cause = simulation.begin(FaultKind.CORE).getFirst().cause();
     }
-    Turn turn = new Turn(intervals++ % turns, turns);
+    Turn turn = new Turn(intervals++ % TURNS, TURNS);
     exporter.exportNow(1);
     exporter.export("traces", events.spans());
     exporter.export("logs", events.logs(turn));
@@ -81,12 +81,6 @@ final class FirmLoad implements AutoCloseable {
     exporter.export("metrics", metrics.flags(name, count, isSet));
   }
 
-  /** Deploys continue until that time, but nothing is sent. */
-  void skipTo(Instant end) {
-    while (time().isBefore(end)) {
-      var _ = simulation.advance(0);
-    }
-  }
 
   long spanCount() {
     return exporter.spanCount() + events.spanCount();

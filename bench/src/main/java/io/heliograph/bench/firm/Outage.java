@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Fails a core service while people watch, and then kills the server. Confined to one thread. */
-record Outage(Firm firm, Chromium chromium, Verdict verdict) {
+public record Outage(Firm firm, Chromium chromium, Verdict verdict) {
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(3);
 
-  void run(int viewers, Duration duration, Duration pageBound)
+  public void run(int viewers, Duration duration, Duration pageBound)
       throws IOException, InterruptedException {
     firm.report("opening the pages");
     Recording recording =
@@ -68,7 +68,7 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
         firm.size.count(Dimension.RULES) * duration.toMinutes());
     reportAlerts(start);
     reportLimits();
-    verdict.add("live heap", firm.liveHeapMegabytes("outage"), "MB");
+    verdict.add("live heap", firm.liveHeapMegabytes(), "MB");
     try {
       restart();
       countStored();
@@ -130,7 +130,7 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
   }
 
   private int activeAlerts() throws IOException, InterruptedException {
-    return firm.api.get(Dimension.ALERTS.listPath).at("/data/alerts").size();
+    return firm.api.get("/prometheus/api/v1/alerts").at("/data/alerts").size();
   }
 
   private void reportLimits() throws IOException, InterruptedException {

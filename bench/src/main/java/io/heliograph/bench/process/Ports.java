@@ -26,7 +26,7 @@ public final class Ports {
   /** Waits until {@code GET path} returns status 200. */
   public static void awaitOk(MeasuredProcess process, int port, String path)
       throws IOException, InterruptedException {
-    await(process, () -> isOk(port, path));
+    await(process, port, path, POLL_MILLIS, START_TIMEOUT);
   }
 
   /**
@@ -35,31 +35,17 @@ public final class Ports {
    */
   public static void awaitCaughtUp(MeasuredProcess process, int port)
       throws IOException, InterruptedException {
-    await(process, () -> isOk(port, "/readyz/queries"), SLOW_POLL_MILLIS, CATCH_UP_TIMEOUT);
+    await(process, port, "/readyz/queries", SLOW_POLL_MILLIS, CATCH_UP_TIMEOUT);
   }
 
-  /** Waits until the process has written the file with its addresses. */
-  public static void awaitFile(MeasuredProcess process, Path file)
-      throws IOException, InterruptedException {
-    await(process, () -> Files.exists(file));
-  }
 
-  /** A condition to poll. */
-  @FunctionalInterface
-  private interface Condition {
-    boolean holds() throws IOException;
-  }
 
-  private static void await(MeasuredProcess process, Condition condition)
-      throws IOException, InterruptedException {
-    await(process, condition, POLL_MILLIS, START_TIMEOUT);
-  }
 
   private static void await(
-      MeasuredProcess process, Condition condition, long pollMillis, Duration timeout)
+      MeasuredProcess process, int port, String path, long pollMillis, Duration timeout)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
-    while (!condition.holds()) {
+    while (!isOk(port, path)) {
       process.requireAlive();
       if (System.nanoTime() - startNanos > timeout.toNanos()) {
         throw new IOException("the process did not respond within " + timeout.toSeconds() + " s");

@@ -3,7 +3,6 @@ package io.heliograph.bench.outage;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.TimeRange;
-import io.heliograph.bench.firm.SkippingServer;
 import io.heliograph.bench.pages.LiveFleet;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.server.ServerUnderTest;

@@ -1,4 +1,4 @@
-package io.heliograph.bench.firm;
+package io.heliograph.bench.outage;
 
 import com.google.common.collect.Comparators;
 import io.heliograph.base.time.ServerClock;
