@@ -2,7 +2,7 @@ package io.heliograph.gateway.loki;
 
 import io.heliograph.api.v1.QueriedLine;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
-import io.heliograph.logql.literal.JsonPaths;
+import io.heliograph.logql.pipeline.JsonPaths;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

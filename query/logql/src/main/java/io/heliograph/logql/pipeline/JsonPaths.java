@@ -1,4 +1,4 @@
-package io.heliograph.logql.literal;
+package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,17 +9,15 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Maps the labels of a JSON line to their key paths, outermost key first. Confined to one thread.
  */
 public final class JsonPaths {
 
-  private static final Pattern NOT_IN_LABELS = Pattern.compile("[^a-zA-Z0-9_]");
-
   private final byte[] line;
   private final JsonCursor cursor = new JsonCursor();
+  private final LabelNames names = new LabelNames();
   private final Deque<String> keys = new ArrayDeque<>();
   private final Map<String, List<String>> paths = new HashMap<>();
 
@@ -31,27 +29,23 @@ public final class JsonPaths {
     JsonPaths parser = new JsonPaths(line);
     parser.cursor.begin(parser.line, 0, parser.line.length);
     if (parser.cursor.kind() == Kind.OBJECT) {
-      parser.object();
+      parser.object(0);
     }
     return parser.paths;
   }
 
-  private void object() {
+  private void object(int prefixLength) {
     cursor.enter();
     while (cursor.nextKey()) {
+      int length = names.appendJsonKey(prefixLength, line, cursor.start(), cursor.stop());
       keys.addLast(cursor.decoded());
       if (cursor.kind() == Kind.OBJECT) {
-        object();
+        object(length);
       } else {
         cursor.skip();
-        paths.putIfAbsent(label(), List.copyOf(keys));
+        paths.putIfAbsent(names.text(length), List.copyOf(keys));
       }
       keys.removeLast();
     }
-  }
-
-  private String label() {
-    String name = NOT_IN_LABELS.matcher(String.join("_", keys)).replaceAll("_");
-    return !name.isEmpty() && Character.isDigit(name.charAt(0)) ? "_" + name : name;
   }
 }
