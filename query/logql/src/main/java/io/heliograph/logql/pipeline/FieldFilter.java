@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a filter on parsed labels requires of the stored record, so that other lines need no parser.
+ * Parsing every line is slow. This condition on the stored record follows from a filter on parsed
+ * labels, so a line that fails it is dropped without parsing.
  *
  * <p>{@code | json | level="error"} keeps a line only if it has that stored label, or contains
  * {@code error}, or has a Unicode {@link #ESCAPE}, which can spell any letter.
@@ -24,7 +25,11 @@ public record FieldFilter(LabelCondition stored, List<String> texts) {
 
   public static final String ESCAPE = "\\u";
 
-  /** What a line can spell differently: short escapes, and invalid UTF-8, which becomes a space. */
+  /**
+   * The characters of a value that may differ in the stored line: a quote can be escaped, and
+   * invalid UTF-8 becomes a space. For {@code path="/a/b"}, the search is for {@code a} and {@code
+   * b}.
+   */
   private static final Pattern NOT_LITERAL = Pattern.compile("[\\x00- \"'\\\\/\\x{fffd}]+");
 
   /** With more searches, parsing a line costs less. */
