@@ -167,4 +167,18 @@ public final class ByteSearch {
     }
     return true;
   }
+
+  /** Whether {@code data[from, to)} has only ASCII bytes. */
+  static boolean isAscii(byte[] data, int from, int to) {
+    long found = 0;
+    int at = from;
+    while (at + Long.BYTES <= to) {
+      found |= (long) LONGS.get(data, at);
+      at += Long.BYTES;
+    }
+    while (at < to) {
+      found |= data[at++];
+    }
+    return (found & HIGH_BITS) == 0;
+  }
 }

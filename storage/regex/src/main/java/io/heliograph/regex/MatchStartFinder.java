@@ -1,8 +1,5 @@
 package io.heliograph.regex;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.BitSet;
 
 /**
@@ -19,10 +16,6 @@ final class MatchStartFinder {
    * automata".
    */
 
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-
-  private static final long HIGH_BITS = 0x8080808080808080L;
   private static final int ASCII = 0x80;
   private static final int LENGTH_MAX = 16;
 
@@ -138,19 +131,6 @@ final class MatchStartFinder {
 
   /** Whether {@link #next} is usable: the input is ASCII and the prefix is selective. */
   boolean areKnownIn(byte[] data, int from, int to) {
-    return length > 0 && isAscii(data, from, to);
-  }
-
-  private static boolean isAscii(byte[] data, int from, int to) {
-    long found = 0;
-    int at = from;
-    while (at + Long.BYTES <= to) {
-      found |= (long) LONGS.get(data, at);
-      at += Long.BYTES;
-    }
-    while (at < to) {
-      found |= data[at++];
-    }
-    return (found & HIGH_BITS) == 0;
+    return length > 0 && ByteSearch.isAscii(data, from, to);
   }
 }

@@ -36,21 +36,15 @@ public final class RegexMatcher {
     // The automaton rejects invalid UTF-8, so retry such input with replacement characters.
     int stopped = dfa.stoppedAt();
     boolean maybeMalformed =
-        stopped == end ? isTruncated(data, offset, end) : hasNonAscii(data, offset, stopped);
+        stopped == end
+            ? isTruncated(data, offset, end)
+            : !ByteSearch.isAscii(data, offset, stopped + 1);
     if (!maybeMalformed) {
       return false;
     }
     byte[] read = new String(data, offset, length, UTF_8).getBytes(UTF_8);
     return !Arrays.equals(read, 0, read.length, data, offset, end)
         && dfa.matches(read, 0, read.length);
-  }
-
-  private static boolean hasNonAscii(byte[] data, int from, int last) {
-    int found = 0;
-    for (int at = from; at <= last; at++) {
-      found |= data[at];
-    }
-    return found < 0;
   }
 
   /** Whether otherwise valid UTF-8 ends in the middle of a code point. */
