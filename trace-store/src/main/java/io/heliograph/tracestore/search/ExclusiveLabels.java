@@ -304,17 +304,5 @@ public final class ExclusiveLabels {
         sink.accept(new String(value, from, size, UTF_8));
       }
     }
-
-    @Override
-    public void integer(byte[] key, int keyOffset, int keyLength, long value) {}
-
-    @Override
-    public void real(byte[] key, int keyOffset, int keyLength, double value) {}
-
-    @Override
-    public void bool(byte[] key, int keyOffset, int keyLength, boolean value) {}
-
-    @Override
-    public void nothing(byte[] key, int keyOffset, int keyLength, ValueType type) {}
   }
 }

@@ -140,14 +140,5 @@ record ItemTexts(
     public void integer(byte[] key, int keyOffset, int keyLength, long value) {
       all.add(Long.toString(value));
     }
-
-    @Override
-    public void real(byte[] key, int keyOffset, int keyLength, double value) {}
-
-    @Override
-    public void bool(byte[] key, int keyOffset, int keyLength, boolean value) {}
-
-    @Override
-    public void nothing(byte[] key, int keyOffset, int keyLength, ValueType type) {}
   }
 }

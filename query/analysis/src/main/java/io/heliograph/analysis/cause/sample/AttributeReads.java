@@ -99,12 +99,6 @@ final class AttributeReads {
       add(key, keyOffset, keyLength, Boolean.toString(value));
     }
 
-    @Override
-    public void real(byte[] key, int keyOffset, int keyLength, double value) {}
-
-    @Override
-    public void nothing(byte[] key, int keyOffset, int keyLength, ValueType type) {}
-
     private void add(byte[] key, int keyOffset, int keyLength, String value) {
       if (keyLength <= VALUE_BYTES_MAX && attributes.size() < ATTRIBUTES_MAX) {
         attributes.add(

@@ -116,7 +116,4 @@ final class AttributeTexts implements AttributeVisitor {
   public void bool(byte[] key, int keyOffset, int keyLength, boolean value) {
     put(key, keyOffset, keyLength, Boolean.toString(value));
   }
-
-  @Override
-  public void nothing(byte[] key, int keyOffset, int keyLength, ValueType type) {}
 }
