@@ -1,10 +1,7 @@
 package io.heliograph.logindex;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.process.Tasks;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Watermark;
@@ -17,7 +14,6 @@ import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.search.SearchSnapshot;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
@@ -151,13 +147,7 @@ public final class LogTail {
   private Arrived poll(SearchBudget budget) {
     FutureTask<Arrived> search = new FutureTask<>(() -> arrived(budget));
     budget.fork(search);
-    try {
-      return Uninterruptibles.getUninterruptibly(search);
-    } catch (ExecutionException e) {
-      Throwable cause = requireNonNull(e.getCause(), "cause");
-      Throwables.throwIfUnchecked(cause);
-      throw new IllegalStateException(cause);
-    }
+    return Tasks.resultOf(search);
   }
 
   private Arrived arrived(SearchBudget budget) {

@@ -1,17 +1,13 @@
 package io.heliograph.query.call;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.process.Tasks;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiFunction;
@@ -79,29 +75,15 @@ public final class ParallelParts implements AutoCloseable {
       own = first.get();
     } finally {
       other.run();
-      awaitEnd(other);
+      Tasks.awaitEnd(other);
     }
     return combine.apply(own, resultOf(other));
-  }
-
-  private static void awaitEnd(FutureTask<?> task) {
-    try {
-      var _ = Uninterruptibles.getUninterruptibly(task);
-    } catch (ExecutionException e) {
-      // A caller that needs the result gets the failure from resultOf.
-    }
   }
 
   /** Runs a task unless it has started, and waits for its result. */
   public static <T> T resultOf(FutureTask<T> task) {
     task.run();
-    try {
-      return Uninterruptibles.getUninterruptibly(task);
-    } catch (ExecutionException e) {
-      Throwable cause = requireNonNull(e.getCause(), "cause");
-      Throwables.throwIfUnchecked(cause);
-      throw new IllegalStateException(cause);
-    }
+    return Tasks.resultOf(task);
   }
 
   /** Adds the warnings of a part that has already been computed. */
@@ -130,7 +112,7 @@ public final class ParallelParts implements AutoCloseable {
   /** Waits for all parts and ignores their failures. */
   @Override
   public void close() {
-    parts.forEach(part -> awaitEnd(part.search));
+    parts.forEach(part -> Tasks.awaitEnd(part.search));
   }
 
   /** A running or finished part. */

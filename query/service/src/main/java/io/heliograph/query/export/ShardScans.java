@@ -1,17 +1,14 @@
 package io.heliograph.query.export;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.base.Throwables;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.Status;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.ReadExportResponse;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.Tasks;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.query.call.ApiWarnings;
@@ -25,7 +22,6 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
@@ -137,13 +133,10 @@ final class ShardScans {
       FutureTask<List<Warning>> task =
           new FutureTask<>(() -> scan.items.run(shard, own, scan.range, scan.position, sink));
       THREADS.newThread(task).start();
-      List<Warning> warnings = Uninterruptibles.getUninterruptibly(task);
+      List<Warning> warnings = Tasks.resultOf(task);
       call.budget().include(budget.statistics());
       budget.thinned().forEach(call.budget()::thinned);
       return warnings;
-    } catch (ExecutionException e) {
-      Throwables.throwIfUnchecked(requireNonNull(e.getCause(), "cause"));
-      throw new IllegalStateException(e);
     } finally {
       tenantsOfScans.remove(call.tenant());
     }

@@ -3,8 +3,8 @@ package io.heliograph.query.shard;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.Status;
+import io.heliograph.base.process.Tasks;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallFailure;
 import io.heliograph.query.shard.ShardMethod.Signature;
@@ -189,11 +189,8 @@ final class Fanout<Q, R> {
   private void stop() {
     isStopped = true;
     for (FutureTask<R> task : tasks.values()) {
-      try {
-        var _ = Uninterruptibles.getUninterruptibly(task);
-      } catch (ExecutionException e) {
-        // The failure was handled, or an earlier one is being thrown.
-      }
+      // The failure was handled, or an earlier one is being thrown.
+      Tasks.awaitEnd(task);
     }
     if (reservedBytes.get() > 0) {
       call.budget().release(reservedBytes.get());

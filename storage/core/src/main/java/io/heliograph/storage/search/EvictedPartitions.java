@@ -1,10 +1,7 @@
 package io.heliograph.storage.search;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.process.Tasks;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.PartitionReader;
@@ -14,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
@@ -41,13 +37,7 @@ final class EvictedPartitions {
     /** Waits for the selected pages, and rethrows any failure of the lookup. */
     List<PageAddress> await() {
       pages.run();
-      try {
-        return Uninterruptibles.getUninterruptibly(pages);
-      } catch (ExecutionException e) {
-        Throwable cause = requireNonNull(e.getCause(), "cause");
-        Throwables.throwIfUnchecked(cause);
-        throw new IllegalStateException(cause);
-      }
+      return Tasks.resultOf(pages);
     }
   }
 

@@ -1,14 +1,10 @@
 package io.heliograph.storage.search;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.process.Tasks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
@@ -110,15 +106,10 @@ public final class ParallelPageEvaluator<T> {
   private Optional<T> result(FutureTask<Optional<T>> task) {
     task.run();
     try {
-      return Uninterruptibles.getUninterruptibly(task);
-    } catch (ExecutionException e) {
-      Throwable cause = requireNonNull(e.getCause(), "cause");
-      if (cause instanceof CorruptFileException corruption) {
-        scan.skip(corruption);
-        return Optional.empty();
-      }
-      Throwables.throwIfUnchecked(cause);
-      throw new IllegalStateException(cause);
+      return Tasks.resultOf(task);
+    } catch (CorruptFileException e) {
+      scan.skip(e);
+      return Optional.empty();
     }
   }
 
@@ -127,11 +118,8 @@ public final class ParallelPageEvaluator<T> {
     isOver = true;
     for (InFlight<T> page : inFlight) {
       page.result().run();
-      try {
-        var _ = Uninterruptibles.getUninterruptibly(page.result());
-      } catch (ExecutionException e) {
-        // No caller requested this page's result, so its failure is irrelevant.
-      }
+      // No caller requested this page's result, so its failure is irrelevant.
+      Tasks.awaitEnd(page.result());
     }
   }
 }
