@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -90,7 +91,7 @@ class RollupKindRandomizedTest {
       long start = START + from * SECOND + random.nextLong(-100 * SECOND, 10 * SECOND);
       TimeRange range = new TimeRange(start, start + random.nextLong(SECOND, HOUR));
       check(TimeSteps.every(range, random.nextLong(3 * SECOND, 90 * SECOND)));
-      check(TimeSteps.between(START, START + 60 * SECOND, START + 310 * SECOND, START + HOUR));
+      check(between(START, START + 60 * SECOND, START + 310 * SECOND, START + HOUR));
     }
   }
 
@@ -279,5 +280,21 @@ class RollupKindRandomizedTest {
       assertThat(result.steps()).isEqualTo(expected);
       return budget.statistics().pagesDecoded();
     }
+  }
+
+  /** Steps of different lengths, between ascending bounds. */
+  private static TimeSteps between(long... bounds) {
+    return new TimeSteps() {
+      @Override
+      public TimeRange range() {
+        return new TimeRange(bounds[0], bounds[bounds.length - 1]);
+      }
+
+      @Override
+      public int of(long unixNanos) {
+        int found = Arrays.binarySearch(bounds, unixNanos);
+        return !range().contains(unixNanos) ? NONE : found >= 0 ? found : -found - 2;
+      }
+    };
   }
 }

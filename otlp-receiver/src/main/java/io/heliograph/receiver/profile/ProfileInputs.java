@@ -70,12 +70,6 @@ public final class ProfileInputs {
    *
    * @param parameters those of the URL, decoded
    */
-  public static List<Profile> pyroscopeIngest(
-      Map<String, String> parameters, String contentType, byte[] body) {
-    return pyroscopeIngest(Budget.ofRequest(), parameters, contentType, body).profiles;
-  }
-
-  /** The same within the receiver's budget. */
   public static Result pyroscopeIngest(
       Budget budget, Map<String, String> parameters, String contentType, byte[] body) {
     return read(
@@ -83,11 +77,6 @@ public final class ProfileInputs {
   }
 
   /** A request to Pyroscope's {@code /push.v1.PusherService/Push}, as protobuf. */
-  public static List<Profile> pyroscopePush(byte[] body) {
-    return pyroscopePush(Budget.ofRequest(), body).profiles;
-  }
-
-  /** The same within the receiver's budget. */
   public static Result pyroscopePush(Budget budget, byte[] body) {
     return read(budget, translation -> PyroscopePush.read(translation, body));
   }

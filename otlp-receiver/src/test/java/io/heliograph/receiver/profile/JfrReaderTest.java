@@ -77,7 +77,7 @@ final class JfrReaderTest {
             Map.of("jfr", Results.gzip(example()), "labels", Results.gzip(labels())));
 
     List<Profile> profiles =
-        ProfileInputs.pyroscopeIngest(
+        Results.pyroscopeIngest(
             Map.of("name", "gateway", "format", "jfr"), PyroscopeTest.FORM, form);
 
     assertThat(Results.lines(profiles))

@@ -25,10 +25,10 @@ final class ProfileInputsFuzzer {
           body -> ProfileInputs.otlp(body, "app"),
           body -> ProfileInputs.pprof(body, "app"),
           body -> ProfileInputs.jfr(body, "app"),
-          ProfileInputs::pyroscopePush,
-          body -> ProfileInputs.pyroscopeIngest(Map.of("name", "app"), PyroscopeTest.FORM, body),
+          Results::pyroscopePush,
+          body -> Results.pyroscopeIngest(Map.of("name", "app"), PyroscopeTest.FORM, body),
           body ->
-              ProfileInputs.pyroscopeIngest(
+              Results.pyroscopeIngest(
                   Map.of("name", "app", "format", "jfr"), PyroscopeTest.FORM, body),
           body -> RequestDecoder.decode(body, 0, body.length));
 

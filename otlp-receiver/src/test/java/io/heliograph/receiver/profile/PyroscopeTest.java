@@ -66,8 +66,7 @@ final class PyroscopeTest {
   private static List<Profile> ingest(Map<String, String> parameters, PprofFile file) {
     Map<String, String> all = new HashMap<>(Map.of("name", "app", "format", "pprof"));
     all.putAll(parameters);
-    return Results.logged(
-        ProfileInputs.pyroscopeIngest(all, "application/octet-stream", file.bytes()));
+    return Results.logged(Results.pyroscopeIngest(all, "application/octet-stream", file.bytes()));
   }
 
   private static List<Profile> ingestForm(String config) {
@@ -78,7 +77,7 @@ final class PyroscopeTest {
                 Results.gzip(locks().bytes()),
                 "sample_type_config",
                 config.getBytes(UTF_8)));
-    return ProfileInputs.pyroscopeIngest(
+    return Results.pyroscopeIngest(
         Map.of("name", "app", "from", "1800000000", "until", "1800000010"), FORM, body);
   }
 
@@ -92,10 +91,10 @@ final class PyroscopeTest {
     List<String> expected = List.of(kind + "_count/count f 2", kind + "_duration/nanoseconds f 50");
 
     assertThat(Results.lines(ingestForm(config))).isEqualTo(expected);
-    assertThat(Results.lines(ProfileInputs.pyroscopePush(push(Map.of("__name__", kind), locks()))))
+    assertThat(Results.lines(Results.pyroscopePush(push(Map.of("__name__", kind), locks()))))
         .isEqualTo(expected);
     byte[] ofOlderAlloy = push(Map.of("__name__", "godeltaprof_" + kind), locks());
-    assertThat(Results.lines(ProfileInputs.pyroscopePush(ofOlderAlloy))).isEqualTo(expected);
+    assertThat(Results.lines(Results.pyroscopePush(ofOlderAlloy))).isEqualTo(expected);
   }
 
   @Test
@@ -138,7 +137,7 @@ final class PyroscopeTest {
   void pushedCounters_areDeltas_unlessTheServerIsAskedToSubtract(
       String label, String value, ProfileType.Aggregation expected) {
     assertThat(
-            ProfileInputs.pyroscopePush(push(Map.of(label, value), locks()))
+            Results.pyroscopePush(push(Map.of(label, value), locks()))
                 .getFirst()
                 .type()
                 .aggregation())
@@ -192,8 +191,7 @@ final class PyroscopeTest {
         .isEqualTo(Map.of("service.name", "quotes", "pod", "q-0", "vm", "Java, 25"));
     assertThat(Results.scope(origin))
         .isEqualTo(InstrumentationScope.newBuilder().setName("pyspy").setVersion("1.4").build());
-    assertThat(ProfileInputs.pyroscopePush(push(labels, locks())).getFirst().origin())
-        .isEqualTo(origin);
+    assertThat(Results.pyroscopePush(push(labels, locks())).getFirst().origin()).isEqualTo(origin);
   }
 
   @ParameterizedTest
@@ -217,12 +215,12 @@ final class PyroscopeTest {
     Map<String, String> parameters = Map.of("name", "app");
     byte[] body = form(Map.of("other", new byte[0]));
 
-    assertThatThrownBy(() -> ProfileInputs.pyroscopeIngest(parameters, FORM, body))
+    assertThatThrownBy(() -> Results.pyroscopeIngest(parameters, FORM, body))
         .hasMessageContaining("no part named profile");
-    assertThatThrownBy(() ->
-            ProfileInputs.pyroscopeIngest(parameters, FORM, Arrays.copyOf(body, body.length - 9)))
+    assertThatThrownBy(
+            () -> Results.pyroscopeIngest(parameters, FORM, Arrays.copyOf(body, body.length - 9)))
         .hasMessageContaining("truncated");
-    assertThatThrownBy(() -> ProfileInputs.pyroscopeIngest(parameters, "multipart/form-data", body))
+    assertThatThrownBy(() -> Results.pyroscopeIngest(parameters, "multipart/form-data", body))
         .hasMessageContaining("no boundary");
     assertThatThrownBy(() -> ingestForm("{")).hasMessageContaining("not JSON");
   }

@@ -63,11 +63,9 @@ final class RealProducersTest {
         JsonNode headers = request.path("headers");
         String contentType =
             headers.path("Content-Type").asString(headers.path("content-type").asString());
-        profiles.addAll(
-            Results.logged(ProfileInputs.pyroscopeIngest(parameters, contentType, body)));
+        profiles.addAll(Results.logged(Results.pyroscopeIngest(parameters, contentType, body)));
       } else if (uri.getPath().endsWith("/Push")) {
-        profiles.addAll(
-            Results.logged(ProfileInputs.pyroscopePush(new Translation().unpack(body))));
+        profiles.addAll(Results.logged(Results.pyroscopePush(new Translation().unpack(body))));
       }
     }
     return profiles;

@@ -7,6 +7,7 @@ import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.RequestDecoder;
 import io.heliograph.base.profile.RequestEncoder;
 import io.heliograph.base.profile.Sample;
+import io.heliograph.base.profile.wire.Budget;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;
@@ -96,5 +97,15 @@ final class Results {
       throw new UncheckedIOException(e);
     }
     return packed.toByteArray();
+  }
+
+  static List<Profile> pyroscopeIngest(
+      Map<String, String> parameters, String contentType, byte[] body) {
+    return ProfileInputs.pyroscopeIngest(Budget.ofRequest(), parameters, contentType, body)
+        .profiles();
+  }
+
+  static List<Profile> pyroscopePush(byte[] body) {
+    return ProfileInputs.pyroscopePush(Budget.ofRequest(), body).profiles();
   }
 }

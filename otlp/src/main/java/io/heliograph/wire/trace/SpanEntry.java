@@ -48,16 +48,6 @@ public enum SpanEntry {
 
   private static final int IS_REMOTE = 0x200;
 
-  /**
-   * Whether a span that has a parent can be the callee's side of a call, judged by the span alone.
-   *
-   * @param kind OTLP's number of the span kind
-   * @param flags OTLP's span flags
-   */
-  public static boolean isEntry(int kind, int flags) {
-    return kind == CONSUMER || hasRemoteParent(flags) || (kind == SERVER && !hasLocalParent(flags));
-  }
-
   /** Whether the flags say that the parent is in another process. */
   public static boolean hasRemoteParent(int flags) {
     return (flags & (HAS_IS_REMOTE | IS_REMOTE)) == (HAS_IS_REMOTE | IS_REMOTE);

@@ -3,7 +3,6 @@ package io.heliograph.storage.rollup;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.storage.search.TimeRange;
-import java.util.Arrays;
 import java.util.function.LongToIntFunction;
 
 /** A time range that is divided into adjacent steps. Immutable. */
@@ -26,18 +25,6 @@ public interface TimeSteps {
   static TimeSteps every(TimeRange range, long stepNanos) {
     checkArgument(stepNanos > 0, "invalid step: %s ns (expected: > 0)", stepNanos);
     return create(range, time -> Math.toIntExact((time - range.startUnixNanos()) / stepNanos));
-  }
-
-  /** Steps from each of the strictly ascending bounds to the next. */
-  static TimeSteps between(long... boundsUnixNanos) {
-    long[] bounds = boundsUnixNanos.clone();
-    checkArgument(bounds.length > 1, "steps need at least two bounds");
-    return create(
-        new TimeRange(bounds[0], bounds[bounds.length - 1]),
-        time -> {
-          int found = Arrays.binarySearch(bounds, 0, bounds.length - 1, time);
-          return found >= 0 ? found : -found - 2;
-        });
   }
 
   private static TimeSteps create(TimeRange range, LongToIntFunction stepOfTime) {
