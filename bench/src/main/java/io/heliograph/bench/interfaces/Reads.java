@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.Lists;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.SearchLogsRequest;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.bench.race.HttpQuery;
 import io.heliograph.bench.server.ServerUnderTest;
@@ -55,10 +55,7 @@ record Reads(
   List<Read> logs(int limit) {
     SearchLogsRequest request =
         SearchLogsRequest.newBuilder()
-            .setRange(
-                TimeRange.newBuilder()
-                    .setStartUnixNano(UnixNanos.of(start))
-                    .setEndUnixNano(UnixNanos.of(end)))
+            .setRange(TimeRanges.of(UnixNanos.of(start), UnixNanos.of(end)))
             .setLimit(limit)
             .build();
     return List.of(

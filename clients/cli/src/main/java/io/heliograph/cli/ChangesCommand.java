@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
@@ -117,9 +118,9 @@ final class ChangesCommand extends ServerCommand {
             .setHealthyBaseline(baselineOffset == null);
     if (baselineOffset != null) {
       request.setBaseline(
-          TimeRange.newBuilder()
-              .setStartUnixNano(bounded.getStartUnixNano() - baselineOffset.toNanos())
-              .setEndUnixNano(bounded.getEndUnixNano() - baselineOffset.toNanos()));
+          TimeRanges.of(
+              bounded.getStartUnixNano() - baselineOffset.toNanos(),
+              bounded.getEndUnixNano() - baselineOffset.toNanos()));
     }
     return request.build();
   }

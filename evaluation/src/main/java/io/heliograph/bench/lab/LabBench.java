@@ -3,6 +3,7 @@ package io.heliograph.bench.lab;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
@@ -110,10 +111,7 @@ public final class LabBench {
   }
 
   static TimeRange range(long startUnixSeconds, long endUnixSeconds) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(SECONDS.toNanos(startUnixSeconds))
-        .setEndUnixNano(SECONDS.toNanos(endUnixSeconds))
-        .build();
+    return TimeRanges.of(SECONDS.toNanos(startUnixSeconds), SECONDS.toNanos(endUnixSeconds));
   }
 
   static HeliographClient client(ServerUnderTest server, String tenant) {

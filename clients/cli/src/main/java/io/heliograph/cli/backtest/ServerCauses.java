@@ -2,9 +2,9 @@ package io.heliograph.cli.backtest;
 
 import com.google.common.collect.Range;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.detection.AnalysisRanges;
@@ -87,15 +87,8 @@ final class ServerCauses {
     return FindRootCauseRequest.newBuilder()
         .setService(
             incident.worst().map(worst -> worst.operation().service()).orElse(incident.root()))
-        .setRange(range(ranges.start(), ranges.end()))
-        .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
-        .build();
-  }
-
-  private static TimeRange range(long startUnixNanos, long endUnixNanos) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(startUnixNanos)
-        .setEndUnixNano(endUnixNanos)
+        .setRange(TimeRanges.of(ranges.start(), ranges.end()))
+        .setBaseline(TimeRanges.of(ranges.baselineStart(), ranges.baselineEnd()))
         .build();
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.cli.option;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.TimeParser;
 import java.time.Duration;
@@ -42,10 +43,9 @@ public final class RangeOptions {
   /** The given range; without {@code --since}, all retained data. */
   public TimeRange range() {
     Instant now = environment.clock().instant();
-    return TimeRange.newBuilder()
-        .setStartUnixNano(since == null ? 0 : time("since", since, now))
-        .setEndUnixNano(until == null ? 0 : time("until", until, now))
-        .build();
+    return TimeRanges.of(
+        since == null ? 0 : time("since", since, now),
+        until == null ? 0 : time("until", until, now));
   }
 
   /**
@@ -60,7 +60,7 @@ public final class RangeOptions {
     if (start >= end) {
       throw rejection("since: '" + since + "' (expected: before the end of the range)");
     }
-    return TimeRange.newBuilder().setStartUnixNano(start).setEndUnixNano(end).build();
+    return TimeRanges.of(start, end);
   }
 
   private long time(String name, String text, Instant now) {

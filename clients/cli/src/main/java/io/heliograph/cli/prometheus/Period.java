@@ -2,6 +2,7 @@ package io.heliograph.cli.prometheus;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import java.time.Instant;
 import java.util.List;
@@ -41,10 +42,7 @@ record Period(long startMillis, long endMillis) {
   }
 
   TimeRange toRange() {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(MILLISECONDS.toNanos(startMillis))
-        .setEndUnixNano(MILLISECONDS.toNanos(endMillis))
-        .build();
+    return TimeRanges.of(MILLISECONDS.toNanos(startMillis), MILLISECONDS.toNanos(endMillis));
   }
 
   @Override

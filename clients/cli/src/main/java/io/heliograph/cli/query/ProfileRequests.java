@@ -1,5 +1,6 @@
 package io.heliograph.cli.query;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.GetProfileRequest;
 import io.heliograph.api.v1.ProfileSelection;
 import io.heliograph.api.v1.TimeRange;
@@ -61,9 +62,8 @@ public final class ProfileRequests {
   }
 
   private static TimeRange earlier(TimeRange range, Duration distance) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(Math.max(1, range.getStartUnixNano() - distance.toNanos()))
-        .setEndUnixNano(Math.max(2, range.getEndUnixNano() - distance.toNanos()))
-        .build();
+    return TimeRanges.of(
+        Math.max(1, range.getStartUnixNano() - distance.toNanos()),
+        Math.max(2, range.getEndUnixNano() - distance.toNanos()));
   }
 }

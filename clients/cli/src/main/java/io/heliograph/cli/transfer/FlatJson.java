@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.heliograph.api.message.KeyValues;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -155,12 +156,7 @@ final class FlatJson {
 
   private void end(Resource resource, InstrumentationScope scope) {
     json.writeStringProperty(
-        "service",
-        resource.getAttributesList().stream()
-            .filter(attribute -> attribute.getKey().equals("service.name"))
-            .map(attribute -> attribute.getValue().getStringValue())
-            .findFirst()
-            .orElse(""));
+        "service", KeyValues.find(resource.getAttributesList(), "service.name"));
     json.writeName("resource");
     attributes(resource.getAttributesList());
     json.writeName("scope");

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import io.grpc.Status;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Notices;
@@ -182,7 +183,7 @@ final class Importer {
   private void pace(Batch batch, long startNanos) throws IOException, InterruptedException {
     if (System.nanoTime() - caughtUpNanos > LEAD_NANOS_MAX) {
       // A strong read of no data returns when all stores have indexed the acknowledged requests.
-      TimeRange noData = TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(2).build();
+      TimeRange noData = TimeRanges.of(1, 2);
       ListMetricsRequest request = ListMetricsRequest.newBuilder().setRange(noData).build();
       var _ = retries.run(() -> target.reads.metricService().listMetrics(request));
       caughtUpNanos = System.nanoTime();

@@ -1,5 +1,6 @@
 package io.heliograph.cli.transfer;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ExportSelection;
 import io.heliograph.api.v1.ShardOffset;
 import io.heliograph.api.v1.TimeRange;
@@ -94,10 +95,7 @@ record Manifest(
     }
 
     TimeRange inApi() {
-      return TimeRange.newBuilder()
-          .setStartUnixNano(startUnixNano)
-          .setEndUnixNano(endUnixNano)
-          .build();
+      return TimeRanges.of(startUnixNano, endUnixNano);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.cli.view;
 
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.LogEntry;
 import io.heliograph.cli.text.Formats;
@@ -63,25 +64,16 @@ public final class ExceptionsView {
   private void add(List<KeyValue> attributes, String origin) {
     String heading =
         Stream.of(
-                Symbols.readableType(text(attributes, ExceptionAttributes.TYPE)),
-                text(attributes, ExceptionAttributes.MESSAGE))
+                Symbols.readableType(KeyValues.find(attributes, ExceptionAttributes.TYPE)),
+                KeyValues.find(attributes, ExceptionAttributes.MESSAGE))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(": "));
-    String stackTrace = text(attributes, ExceptionAttributes.STACK_TRACE);
+    String stackTrace = KeyValues.find(attributes, ExceptionAttributes.STACK_TRACE);
     if (!heading.isEmpty() || !stackTrace.isEmpty()) {
       origins
           .computeIfAbsent(new Recorded(heading, stackTrace), _ -> new LinkedHashSet<>())
           .add(origin);
     }
-  }
-
-  /** Unlike {@link Formats#find}, keeps line breaks. */
-  private static String text(List<KeyValue> attributes, String key) {
-    return attributes.stream()
-        .filter(attribute -> attribute.getKey().equals(key))
-        .map(attribute -> attribute.getValue().getStringValue())
-        .findFirst()
-        .orElse("");
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.change;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.storage.search.TimeRange;
@@ -24,10 +25,7 @@ public record ComparedRanges(TimeRange range, TimeRange baseline) {
   }
 
   public static io.heliograph.api.v1.TimeRange message(TimeRange range) {
-    return io.heliograph.api.v1.TimeRange.newBuilder()
-        .setStartUnixNano(range.startUnixNanos())
-        .setEndUnixNano(range.endUnixNanos())
-        .build();
+    return TimeRanges.of(range.startUnixNanos(), range.endUnixNanos());
   }
 
   /** The baseline's length divided by the range's length. */

@@ -1,9 +1,9 @@
 package io.heliograph.analysis.change;
 
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.query.call.StoredOtlp;
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.IdentityHashMap;
 
@@ -38,12 +38,7 @@ record SeriesKind(OtlpBytes metric, OtlpBytes attributes, String service) {
     }
 
     private static String attribute(Resource resource, String key) {
-      return resource.getAttributesList().stream()
-          .filter(attribute -> attribute.getKey().equals(key))
-          .map(KeyValue::getValue)
-          .map(value -> value.getStringValue())
-          .findFirst()
-          .orElse("");
+      return KeyValues.find(resource.getAttributesList(), key);
     }
   }
 }

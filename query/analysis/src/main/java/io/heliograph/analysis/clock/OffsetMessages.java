@@ -2,10 +2,10 @@ package io.heliograph.analysis.clock;
 
 import io.heliograph.analysis.clock.OffsetHistory.Window;
 import io.heliograph.analysis.host.HostNames.Name;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ClockOffset;
 import io.heliograph.api.v1.ClockOffset.State;
 import io.heliograph.api.v1.ClockWindow;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.file.HumanUnits;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -106,10 +106,7 @@ record OffsetMessages(Name host, Name peer, CallScan.Request scan) {
   private ClockWindow window(Window window, Bound bound) {
     ClockWindow.Builder message =
         ClockWindow.newBuilder()
-            .setRange(
-                TimeRange.newBuilder()
-                    .setStartUnixNano(startOf(window.firstStep()))
-                    .setEndUnixNano(startOf(window.lastStep() + 1)))
+            .setRange(TimeRanges.of(startOf(window.firstStep()), startOf(window.lastStep() + 1)))
             .setContradictory(bound.isEmpty())
             .setCallCount(window.evidence().calls())
             .setDisagreementNanos(window.measured().disagreementNanos());

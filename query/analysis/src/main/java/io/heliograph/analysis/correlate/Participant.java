@@ -1,14 +1,13 @@
 package io.heliograph.analysis.correlate;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.api.v1.ResourceIdentity;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
-import io.opentelemetry.proto.common.v1.AnyValue;
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -100,10 +99,7 @@ record Participant(String joinedBy, Map<String, String> attributes) {
     ResourceIdentity.Builder message = ResourceIdentity.newBuilder().setJoinedBy(joinedBy);
     attributes.forEach((key, value) -> {
       if (!value.isEmpty()) {
-        message.addAttributes(
-            KeyValue.newBuilder()
-                .setKey(key)
-                .setValue(AnyValue.newBuilder().setStringValue(value)));
+        message.addAttributes(KeyValues.of(key, value));
       }
     });
     return message.build();

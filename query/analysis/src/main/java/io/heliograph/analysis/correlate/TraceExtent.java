@@ -3,6 +3,7 @@ package io.heliograph.analysis.correlate;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogResultEntry;
@@ -122,10 +123,9 @@ final class TraceExtent {
     if (startUnixNanos > endUnixNanos) {
       return TimeRange.getDefaultInstance();
     }
-    return TimeRange.newBuilder()
-        .setStartUnixNano(Math.max(0, startUnixNanos - aroundNanos))
-        .setEndUnixNano(Math.min(endUnixNanos, Long.MAX_VALUE - aroundNanos - 1) + aroundNanos + 1)
-        .build();
+    return TimeRanges.of(
+        Math.max(0, startUnixNanos - aroundNanos),
+        Math.min(endUnixNanos, Long.MAX_VALUE - aroundNanos - 1) + aroundNanos + 1);
   }
 
   long spanCount() {

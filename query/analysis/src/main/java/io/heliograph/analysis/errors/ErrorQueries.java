@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.SourceFilter;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.Deploy;
 import io.heliograph.api.v1.ErrorGroup;
 import io.heliograph.api.v1.ErrorGroupState;
@@ -327,9 +328,6 @@ final class ErrorQueries {
   }
 
   private static io.heliograph.api.v1.TimeRange message(TimeRange range) {
-    return io.heliograph.api.v1.TimeRange.newBuilder()
-        .setStartUnixNano(range.startUnixNanos())
-        .setEndUnixNano(range.endUnixNanos())
-        .build();
+    return TimeRanges.of(range.startUnixNanos(), range.endUnixNanos());
   }
 }

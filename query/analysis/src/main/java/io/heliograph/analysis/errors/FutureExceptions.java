@@ -3,6 +3,7 @@ package io.heliograph.analysis.errors;
 import static io.heliograph.analysis.errors.scan.ExceptionReads.PROPAGATION_NANOS;
 
 import com.google.common.math.LongMath;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.TimeRange;
 import java.time.Duration;
@@ -52,10 +53,7 @@ final class FutureExceptions {
 
   /** It has a margin for the other recordings of the first and the last exception. */
   static TimeRange period(long first, long last) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(first - PROPAGATION_NANOS)
-        .setEndUnixNano(LongMath.saturatedAdd(last, PROPAGATION_NANOS))
-        .build();
+    return TimeRanges.of(first - PROPAGATION_NANOS, LongMath.saturatedAdd(last, PROPAGATION_NANOS));
   }
 
   /** Whether the group had exceptions in the future when it was resolved. */

@@ -7,6 +7,7 @@ import io.heliograph.analysis.cause.sample.SpanSample;
 import io.heliograph.analysis.cause.sample.SpanSampler;
 import io.heliograph.analysis.change.ChangeSelection;
 import io.heliograph.analysis.change.ComparedRanges;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetOperationMetricsRequest;
 import io.heliograph.api.v1.GetOperationMetricsResponse;
@@ -100,10 +101,7 @@ final class TimeBreakdown {
 
   private Optional<TimeRange> baseline() {
     io.heliograph.api.v1.TimeRange range =
-        io.heliograph.api.v1.TimeRange.newBuilder()
-            .setStartUnixNano(request.getBaselineStartUnixNano())
-            .setEndUnixNano(request.getBaselineEndUnixNano())
-            .build();
+        TimeRanges.of(request.getBaselineStartUnixNano(), request.getBaselineEndUnixNano());
     return range.getStartUnixNano() == 0 && range.getEndUnixNano() == 0
         ? Optional.empty()
         : Optional.of(ApiConversions.boundedRange(range, "baseline"));

@@ -3,6 +3,7 @@ package io.heliograph.gateway.loki;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.linecorp.armeria.common.QueryParams;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.logql.syntax.Expr;
 import io.heliograph.logql.syntax.LogQuery;
@@ -171,10 +172,7 @@ record LokiParameters(
       throw ApiErrors.invalid("end", "before the start (expected: start <= end)");
     }
     // An end of 0 would mean unbounded.
-    return TimeRange.newBuilder()
-        .setStartUnixNano(Math.max(0, start))
-        .setEndUnixNano(Math.max(1, end))
-        .build();
+    return TimeRanges.of(Math.max(0, start), Math.max(1, end));
   }
 
   /** The step in nanoseconds. */

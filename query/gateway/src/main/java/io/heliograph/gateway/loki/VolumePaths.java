@@ -1,6 +1,7 @@
 package io.heliograph.gateway.loki;
 
 import com.linecorp.armeria.common.HttpResponse;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ListLogStreamsResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.gateway.bridge.ApiCalls;
@@ -43,7 +44,7 @@ final class VolumePaths {
     while (from < end) {
       long untilNextStep = step - from % step;
       long to = untilNextStep < end - from ? from + untilNextStep : end;
-      parts.add(TimeRange.newBuilder().setStartUnixNano(from).setEndUnixNano(to).build());
+      parts.add(TimeRanges.of(from, to));
       from = to;
     }
     return parts;

@@ -14,11 +14,11 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.ResponseHeaders;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.NativeBuckets;
 import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.ReadSamplesRequest;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.snappy.Snappy;
@@ -117,8 +117,7 @@ final class RemoteRead {
     long end = (Math.clamp(number(query, 2), 0, MILLIS_MAX) + 1) * NANOS_PER_MILLI;
     return ReadSamplesRequest.newBuilder()
         .addSelectors(selector.toString())
-        .setRange(
-            TimeRange.newBuilder().setStartUnixNano(start).setEndUnixNano(Math.max(start, end)))
+        .setRange(TimeRanges.of(start, Math.max(start, end)))
         .build();
   }
 

@@ -7,11 +7,11 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.ReadSamplesRequest;
 import io.heliograph.api.v1.ReadSamplesResponse;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.WarningKind;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
@@ -54,9 +54,9 @@ final class SamplePaths {
         ReadSamplesRequest.newBuilder()
             .addAllSelectors(context.queryParams().getAll(PrometheusParameters.SELECTORS))
             .setRange(
-                TimeRange.newBuilder()
-                    .setStartUnixNano(MILLISECONDS.toNanos(nowMillis - LOOKBACK.toMillis()))
-                    .setEndUnixNano(MILLISECONDS.toNanos(nowMillis + 1)))
+                TimeRanges.of(
+                    MILLISECONDS.toNanos(nowMillis - LOOKBACK.toMillis()),
+                    MILLISECONDS.toNanos(nowMillis + 1)))
             .setNewestOnly(true)
             .setRunningTotals(true)
             .build();

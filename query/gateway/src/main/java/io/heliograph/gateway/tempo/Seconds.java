@@ -2,6 +2,7 @@ package io.heliograph.gateway.tempo;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +20,7 @@ final class Seconds {
   }
 
   private static TimeRange range(long start, long end) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(SECONDS.toNanos(start))
-        .setEndUnixNano(SECONDS.toNanos(end))
-        .build();
+    return TimeRanges.of(SECONDS.toNanos(start), SECONDS.toNanos(end));
   }
 
   /** Converts a range, defaulting to the last hour if it has no bounds. */

@@ -2,6 +2,8 @@ package io.heliograph.gateway.tempo;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.heliograph.api.message.KeyValues;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.text.SamplingNotice;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.QueryStatistics;
@@ -9,11 +11,9 @@ import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.api.v1.SpanExemplar;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.gateway.bridge.ApiCalls;
-import io.heliograph.gateway.bridge.SpanFilters;
 import io.heliograph.gateway.tempo.tempopb.Exemplar;
 import io.heliograph.gateway.tempo.tempopb.InstantSeries;
 import io.heliograph.gateway.tempo.tempopb.PartialStatus;
@@ -57,7 +57,7 @@ final class SpanSeries {
         call(
             QueryTraceMetricsRequest.newBuilder()
                 .setQuery(request.getQuery())
-                .setRange(range(request.getStart(), request.getEnd()))
+                .setRange(TimeRanges.of(request.getStart(), request.getEnd()))
                 .setStepNanos(isOneStep ? 0 : step)
                 .setAccuracy(calls.visibleAccuracy(options.allowsSample()))
                 .setExemplars(exemplars)
@@ -84,7 +84,7 @@ final class SpanSeries {
             QueryTraceMetricsRequest.newBuilder()
                 .setQuery(request.getQuery())
                 .setAccuracy(calls.visibleAccuracy(options.allowsSample()))
-                .setRange(range(request.getStart(), request.getEnd())));
+                .setRange(TimeRanges.of(request.getStart(), request.getEnd())));
     QueryInstantResponse.Builder response =
         QueryInstantResponse.newBuilder()
             .setMetrics(TempoSearch.metrics(found.getStatistics(), true))
@@ -113,10 +113,6 @@ final class SpanSeries {
       calls.requireWhole();
     }
     return found;
-  }
-
-  private static TimeRange range(long start, long end) {
-    return TimeRange.newBuilder().setStartUnixNano(start).setEndUnixNano(end).build();
   }
 
   private static PartialStatus status(QueryStatistics statistics) {
@@ -173,6 +169,6 @@ final class SpanSeries {
   }
 
   private static KeyValue label(String name, String value) {
-    return KeyValue.newBuilder().setKey(name).setValue(SpanFilters.text(value)).build();
+    return KeyValues.of(name, value);
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.gateway.zipkin;
 import static io.heliograph.wire.zipkin.ZipkinStatus.CODE_TAG;
 import static io.heliograph.wire.zipkin.ZipkinStatus.ERROR_TAG;
 
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.gateway.bridge.AttributeText;
 import io.heliograph.wire.zipkin.ZipkinKeys;
 import io.heliograph.wire.zipkin.ZipkinKind;
@@ -103,11 +104,7 @@ final class ResponseSpan {
   }
 
   private static String service(Resource resource) {
-    return resource.getAttributesList().stream()
-        .filter(attribute -> attribute.getKey().equals(ZipkinKeys.SERVICE))
-        .map(attribute -> attribute.getValue().getStringValue())
-        .findFirst()
-        .orElse("");
+    return KeyValues.find(resource.getAttributesList(), ZipkinKeys.SERVICE);
   }
 
   private static ResponseEndpoint endpoint(

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.linecorp.armeria.common.QueryParams;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.query.call.ApiErrors;
 import java.time.Instant;
@@ -63,10 +64,8 @@ record ZipkinParameters(QueryParams given) {
     long end = number("endTs").orElse(now.toEpochMilli());
     long start = Math.max(0, end - number("lookback").orElse(DEFAULT_LOOKBACK_MILLIS));
     long endNanos = Math.min(MILLISECONDS.toNanos(end), Long.MAX_VALUE - NANOS_PER_MICRO);
-    return TimeRange.newBuilder()
-        .setStartUnixNano(Math.min(MILLISECONDS.toNanos(start), endNanos))
-        .setEndUnixNano(endNanos + NANOS_PER_MICRO)
-        .build();
+    return TimeRanges.of(
+        Math.min(MILLISECONDS.toNanos(start), endNanos), endNanos + NANOS_PER_MICRO);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.query.call;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.base.warning.Warning;
@@ -43,10 +44,7 @@ public final class ApiConversions {
   public static io.heliograph.api.v1.TimeRange covered(long fromUnixNanos, long endUnixNanos) {
     // A bound of 0 would mean an open range.
     long end = Math.max(1, endUnixNanos);
-    return io.heliograph.api.v1.TimeRange.newBuilder()
-        .setStartUnixNano(Math.clamp(fromUnixNanos, 1, end))
-        .setEndUnixNano(end)
-        .build();
+    return TimeRanges.of(Math.clamp(fromUnixNanos, 1, end), end);
   }
 
   /** The part of a range that a scan read. An open end of the range is the greatest time. */

@@ -1,6 +1,7 @@
 package io.heliograph.query.call;
 
 import com.google.common.math.LongMath;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -29,9 +30,9 @@ final class ThinnedWarnings {
     return io.heliograph.api.v1.ThinnedRange.newBuilder()
         .setSignal(range.signal())
         .setRange(
-            io.heliograph.api.v1.TimeRange.newBuilder()
-                .setStartUnixNano(Math.max(0, range.firstUnixNanos()))
-                .setEndUnixNano(LongMath.saturatedAdd(range.lastUnixNanos(), 1)))
+            TimeRanges.of(
+                Math.max(0, range.firstUnixNanos()),
+                LongMath.saturatedAdd(range.lastUnixNanos(), 1)))
         .build();
   }
 }

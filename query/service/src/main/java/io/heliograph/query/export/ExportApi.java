@@ -2,6 +2,7 @@ package io.heliograph.query.export;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ExportSelection;
 import io.heliograph.api.v1.ExportServiceGrpc;
 import io.heliograph.api.v1.ExportSignal;
@@ -137,11 +138,7 @@ public final class ExportApi implements BindableService {
     bounds.add(range.endUnixNanos() == Long.MAX_VALUE ? 0 : range.endUnixNanos());
     List<io.heliograph.api.v1.TimeRange> slices = new ArrayList<>();
     for (int i = 1; i < bounds.size(); i++) {
-      slices.add(
-          io.heliograph.api.v1.TimeRange.newBuilder()
-              .setStartUnixNano(bounds.get(i - 1))
-              .setEndUnixNano(bounds.get(i))
-              .build());
+      slices.add(TimeRanges.of(bounds.get(i - 1), bounds.get(i)));
     }
     return Collections.unmodifiableList(slices);
   }

@@ -1,6 +1,7 @@
 package io.heliograph.query.plan;
 
 import com.google.protobuf.Message;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.GetLogFacetsRequest;
 import io.heliograph.api.v1.GetLogHistogramRequest;
 import io.heliograph.api.v1.GetLogPatternsRequest;
@@ -76,9 +77,6 @@ public final class PlannedRequests {
 
   private static TimeRange range(QueryRequest request) {
     long start = request.getStartUnixNano();
-    return TimeRange.newBuilder()
-        .setStartUnixNano(start)
-        .setEndUnixNano(request.hasEndUnixNano() ? request.getEndUnixNano() : start)
-        .build();
+    return TimeRanges.of(start, request.hasEndUnixNano() ? request.getEndUnixNano() : start);
   }
 }

@@ -2,6 +2,7 @@ package io.heliograph.query.usage;
 
 import com.google.common.collect.Comparators;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.api.v1.AttributeUsage;
 import io.heliograph.api.v1.GetUsageResponse;
 import io.heliograph.api.v1.MetricUsage;
@@ -59,11 +60,8 @@ final class StoredUsage {
   /** The service of an OTLP Resource, named the same way as for spans. */
   static String service(OtlpBytes resource) {
     try {
-      return Resource.parseFrom(resource.array()).getAttributesList().stream()
-          .filter(attribute -> attribute.getKey().equals("service.name"))
-          .map(attribute -> attribute.getValue().getStringValue())
-          .findFirst()
-          .orElse("");
+      return KeyValues.find(
+          Resource.parseFrom(resource.array()).getAttributesList(), "service.name");
     } catch (InvalidProtocolBufferException e) {
       // For example invalid UTF-8, which the stores accept.
       return "";

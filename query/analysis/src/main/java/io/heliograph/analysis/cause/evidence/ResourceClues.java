@@ -1,6 +1,7 @@
 package io.heliograph.analysis.cause.evidence;
 
 import io.heliograph.analysis.cause.sample.Instance;
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.base.tenant.ServiceId;
@@ -8,7 +9,6 @@ import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
-import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -133,7 +133,7 @@ public final class ResourceClues {
    * resource that has none, such as those of cAdvisor and of the node.
    */
   private static String pod(SeriesChange change, Collection<Instance> instances) {
-    String label = attribute(change.getAttributesList(), "pod");
+    String label = KeyValues.find(change.getAttributesList(), "pod");
     String pod = label.isEmpty() ? attribute(change, Instance.POD_KEY) : label;
     return OF_HOST.matcher(change.getMetric()).matches()
             && services(instances, Instance::pod, pod).isEmpty()
@@ -173,14 +173,6 @@ public final class ResourceClues {
   }
 
   private static String attribute(SeriesChange change, String key) {
-    return attribute(change.getResource().getAttributesList(), key);
-  }
-
-  private static String attribute(List<KeyValue> attributes, String key) {
-    return attributes.stream()
-        .filter(attribute -> attribute.getKey().equals(key))
-        .map(attribute -> attribute.getValue().getStringValue())
-        .findFirst()
-        .orElse("");
+    return KeyValues.find(change.getResource().getAttributesList(), key);
   }
 }

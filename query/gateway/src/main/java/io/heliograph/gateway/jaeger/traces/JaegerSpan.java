@@ -1,8 +1,8 @@
 package io.heliograph.gateway.jaeger.traces;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.gateway.bridge.AttributeText;
-import io.heliograph.gateway.bridge.SpanFilters;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -134,6 +134,6 @@ public record JaegerSpan(Span sent, InstrumentationScope scope) {
   }
 
   private static KeyValue text(String key, String text) {
-    return KeyValue.newBuilder().setKey(key).setValue(SpanFilters.text(text)).build();
+    return KeyValues.of(key, text);
   }
 }

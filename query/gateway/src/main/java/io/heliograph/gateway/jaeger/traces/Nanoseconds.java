@@ -1,6 +1,7 @@
 package io.heliograph.gateway.jaeger.traces;
 
 import com.google.protobuf.Timestamp;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,9 +42,6 @@ public final class Nanoseconds {
 
   /** Builds an API range. Clamps to 1970, and avoids an end of 0, which would mean unbounded. */
   public static TimeRange range(long startUnixNanos, long endUnixNanos) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(Math.max(0, startUnixNanos))
-        .setEndUnixNano(Math.max(1, endUnixNanos))
-        .build();
+    return TimeRanges.of(Math.max(0, startUnixNanos), Math.max(1, endUnixNanos));
   }
 }

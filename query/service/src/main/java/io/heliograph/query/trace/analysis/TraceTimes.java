@@ -1,5 +1,6 @@
 package io.heliograph.query.trace.analysis;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.tracestore.tree.TraceTree;
 import java.time.Duration;
@@ -19,9 +20,8 @@ final class TraceTimes {
       start = Math.min(start, tree.start(node));
       end = Math.max(end, tree.end(node));
     }
-    return TimeRange.newBuilder()
-        .setStartUnixNano(Math.max(0, start - AROUND_NANOS))
-        .setEndUnixNano(Math.min(end, Long.MAX_VALUE - AROUND_NANOS) + AROUND_NANOS)
-        .build();
+    return TimeRanges.of(
+        Math.max(0, start - AROUND_NANOS),
+        Math.min(end, Long.MAX_VALUE - AROUND_NANOS) + AROUND_NANOS);
   }
 }
