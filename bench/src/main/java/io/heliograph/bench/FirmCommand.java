@@ -1,23 +1,17 @@
 package io.heliograph.bench;
 
-import java.nio.file.Path;
-import io.heliograph.bench.pages.Chromium;
-import io.heliograph.bench.firm.Outage;
-import io.heliograph.bench.firm.Firm;
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.bench.firm.Dimension;
-import io.heliograph.bench.process.ReleaseBuild;
-import io.heliograph.bench.process.ServerCommandLine;
+import io.heliograph.bench.firm.Firm;
+import io.heliograph.bench.firm.Outage;
+import io.heliograph.bench.pages.Chromium;
 import io.heliograph.bench.result.RunEnvironment;
 import io.heliograph.bench.result.Verdict;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +24,6 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class FirmCommand implements Callable<Integer> {
   private static final double QUICK_SCALE = 0.02;
-
 
   @Mixin private BenchOptions options = new BenchOptions();
 
@@ -59,7 +52,6 @@ final class FirmCommand implements Callable<Integer> {
       defaultValue = "3",
       description = "the bound for a page load (${DEFAULT-VALUE}; use 5 on slow cores)")
   private int pageSeconds;
-
 
   @Override
   public Integer call() throws Exception {

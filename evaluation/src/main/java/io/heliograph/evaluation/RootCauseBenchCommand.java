@@ -6,31 +6,21 @@ import io.heliograph.bench.cause.RootCauseBench;
 import io.heliograph.bench.result.RunEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Measures root-cause analysis. */
 @Command(
     name = "root-cause",
-    description =
-        "Accuracy of root-cause analysis on recorded faults, or its time on millions of spans.",
+    description = "Accuracy of root-cause analysis on recorded faults.",
     mixinStandardHelpOptions = true)
 final class RootCauseBenchCommand implements Callable<Integer> {
 
   private static final String DATA = "data/recorded-faults";
-  private static final int COPIES = 200;
-  private static final int QUICK_COPIES = 5;
 
   @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
-
-  @Option(
-      names = "--speed",
-      description = "measure the time of one analysis instead of the accuracy")
-  private boolean isSpeed;
 
   @Override
   public Integer call() throws Exception {
@@ -48,21 +38,9 @@ final class RootCauseBenchCommand implements Callable<Integer> {
     RootCauseBench bench =
         new RootCauseBench(
             BenchOptions.server(), recordings.get(), options.workDirectory("root-cause"));
-    if (isSpeed) {
-      options.write(
-          "root-cause-speed",
-          "Speed of root-cause analysis",
-          environment,
-          List.of(bench.speed(options.isQuick() ? QUICK_COPIES : COPIES)));
-    } else {
-      CaseFile cases =
-          CaseFile.create(options.keptDirectory(CaseFile.DIRECTORY), "recorded-faults");
-      options.write(
-          "root-cause",
-          "Root-cause analysis on recorded faults",
-          environment,
-          bench.accuracy(cases));
-    }
+    CaseFile cases = CaseFile.create(options.keptDirectory(CaseFile.DIRECTORY), "recorded-faults");
+    options.write(
+        "root-cause", "Root-cause analysis on recorded faults", environment, bench.accuracy(cases));
     return 0;
   }
 }

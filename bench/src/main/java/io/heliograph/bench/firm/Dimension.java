@@ -1,7 +1,5 @@
 package io.heliograph.bench.firm;
 
-import com.google.common.base.CaseFormat;
-
 /** Something that a large firm has many of, with its number. */
 enum Dimension {
   /** Operations, pods, nodes, attribute names and deploys grow with these. */
@@ -27,10 +25,7 @@ enum Dimension {
 
   final int full;
 
-
   Dimension(int full) {
     this.full = full;
-    
   }
-
 }

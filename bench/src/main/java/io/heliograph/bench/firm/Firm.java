@@ -1,6 +1,5 @@
 package io.heliograph.bench.firm;
 
-import java.time.temporal.ChronoUnit;
 import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.server.ServerUnderTest;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -19,11 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A server with a firm's documents and its live telemetry. Confined to one thread. */
-public final class Firm  implements AutoCloseable {
+public final class Firm implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int LAG_MAX = 10;
@@ -64,16 +63,19 @@ public final class Firm  implements AutoCloseable {
     this.directory = directory;
     this.fleet = Fleet.of(FleetShape.of(seed, size.count(Dimension.SERVICES)));
     this.server =
-        ServerUnderTest.start(command, directory, List.of(ServerUnderTest.SELF_TELEMETRY, "--set=auth.enabled=true", "--set=auth.admin-token-file=" + adminToken));
-    this.api =
-        new FirmApi(server.queryPort(), Files.readString(adminToken).strip());
+        ServerUnderTest.start(
+            command,
+            directory,
+            List.of(
+                ServerUnderTest.SELF_TELEMETRY,
+                "--set=auth.enabled=true",
+                "--set=auth.admin-token-file=" + adminToken));
+    this.api = new FirmApi(server.queryPort(), Files.readString(adminToken).strip());
     this.load =
         new FirmLoad(
             FleetSimulation.startingAt(fleet, start), size, server.otlpHttp(), api.token());
     this.documents = new FirmDocuments(api, fleet, size, webhooks);
   }
-
-
 
   /** Sends the history, continues in real time, and stores the incidents and the documents. */
   public void fill() throws IOException, InterruptedException {
@@ -82,7 +84,7 @@ public final class Firm  implements AutoCloseable {
     Instant seriesStart =
         Instant.now().minus(FleetSimulation.INTERVAL.multipliedBy(2L * FirmLoad.TURNS));
     while (load.time().plus(FleetSimulation.INTERVAL).isBefore(Instant.now())) {
-      load.send( load.time().isAfter(seriesStart));
+      load.send(load.time().isAfter(seriesStart));
     }
     sending =
         sender.submit(() -> {
@@ -98,7 +100,6 @@ public final class Firm  implements AutoCloseable {
     report("creating the documents");
     memberTokens = documents.createAll();
   }
-
 
   private void storeIncidents() throws IOException, InterruptedException {
     report("storing the incidents");
@@ -170,8 +171,7 @@ public final class Firm  implements AutoCloseable {
             Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
             Long.toString(server.process().pid()),
             "GC.class_histogram");
-    try (MeasuredProcess jcmd =
-        MeasuredProcess.start(command, directory.resolve("heap.txt"))) {
+    try (MeasuredProcess jcmd = MeasuredProcess.start(command, directory.resolve("heap.txt"))) {
       String histogram = jcmd.awaitOutput().strip();
       return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / 1e6;
     }

@@ -81,7 +81,6 @@ final class FirmLoad implements AutoCloseable {
     exporter.export("metrics", metrics.flags(name, count, isSet));
   }
 
-
   long spanCount() {
     return exporter.spanCount() + events.spanCount();
   }

@@ -1,7 +1,6 @@
 package io.heliograph.bench.firm;
 
 import io.heliograph.demo.fleet.FleetShape;
-import java.util.Map;
 
 /**
  * The size of a firm. Immutable.
@@ -12,8 +11,7 @@ record FirmSize(double scale) {
 
   /** At least 1. Services come in whole namespaces, of which a fleet needs three. */
   int count(Dimension dimension) {
-    int count =
-        (int) Math.max(1, Math.round(dimension.full * scale));
+    int count = (int) Math.max(1, Math.round(dimension.full * scale));
     return dimension == Dimension.SERVICES
         ? Math.max(FleetShape.SERVICES_MIN, count - count % FleetShape.SERVICES_PER_NAMESPACE)
         : count;

@@ -1,84 +1,47 @@
 package io.heliograph.bench.load;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Signal;
+import io.heliograph.client.Credentials;
+import io.heliograph.client.IngestClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** OTLP over HTTP/1.1 with protobuf bodies; connections are pooled by the JDK's client. */
+/** OTLP over HTTP/1.1 with protobuf bodies. */
 public final class HttpTarget implements OtlpTarget {
+  private static final Map<String, String> HEADERS =
+      Map.of("content-type", "application/x-protobuf");
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final Map<Signal, URI> addresses;
-  private final Optional<String> tenant;
+  private final IngestClient client;
 
   /**
-   * @param addresses the URL for each signal
+   * @param tenant empty for the default tenant
    */
-  public HttpTarget(Map<Signal, URI> addresses) {
-    this(addresses, Optional.empty());
-  }
-
-  private HttpTarget(Map<Signal, URI> addresses, Optional<String> tenant) {
-    this.addresses = Map.copyOf(addresses);
-    this.tenant = tenant;
-  }
-
-  /** Creates a target for the standard OTLP paths on a local port. */
-  public static HttpTarget ofPort(int port) {
-    return ofPort(port, Optional.empty());
-  }
-
-  /** The same, for a tenant. */
-  public static HttpTarget ofPort(int port, Optional<String> tenant) {
-    String base = "http://127.0.0.1:" + port + "/v1/";
-    return new HttpTarget(
-        Map.of(
-            Signal.TRACES,
-            URI.create(base + "traces"),
-            Signal.LOGS,
-            URI.create(base + "logs"),
-            Signal.METRICS,
-            URI.create(base + "metrics")),
-        tenant);
+  public HttpTarget(URI server, Optional<String> tenant) {
+    this.client = new IngestClient(server, tenant, Credentials.NONE);
   }
 
   @Override
   public Outcome send(Signal signal, byte[] request, int lane)
       throws IOException, InterruptedException {
-    URI address = addresses.get(signal);
-    if (address == null) {
-      throw new IllegalStateException("no address for " + signal);
-    }
-    HttpRequest.Builder builder = HttpRequest.newBuilder(address);
-    tenant.ifPresent(name -> builder.header("x-scope-orgid", name));
-    HttpResponse<String> response =
-        client.send(
-            builder
-                .timeout(TIMEOUT)
-                .header("content-type", "application/x-protobuf")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(request))
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+    HttpResponse<byte[]> response = client.post("/v1/" + DataSet.nameOf(signal), HEADERS, request);
     return switch (response.statusCode()) {
       case 200, 202, 204 -> Outcome.ACKNOWLEDGED;
       case 429, 503 -> Outcome.THROTTLED;
       default ->
           throw new IOException(
-              "export: " + response.statusCode() + " " + response.body() + " (expected: 200)");
+              "export: %d %s (expected: 200)"
+                  .formatted(response.statusCode(), new String(response.body(), UTF_8)));
     };
   }
 
   @Override
   public void close() {
-    client.shutdownNow();
+    client.close();
   }
 }

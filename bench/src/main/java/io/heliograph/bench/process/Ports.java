@@ -6,8 +6,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -37,9 +35,6 @@ public final class Ports {
       throws IOException, InterruptedException {
     await(process, port, "/readyz/queries", SLOW_POLL_MILLIS, CATCH_UP_TIMEOUT);
   }
-
-
-
 
   private static void await(
       MeasuredProcess process, int port, String path, long pollMillis, Duration timeout)

@@ -3,6 +3,7 @@ package io.heliograph.bench.server;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.SearchLogsRequest;
@@ -43,8 +44,7 @@ public final class ServerUnderTest implements AutoCloseable {
   /**
    * An empty range. Any other read would build pages from live spans and inflate the ingest cost.
    */
-  private static final TimeRange NO_DATA =
-      TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(2).build();
+  private static final TimeRange NO_DATA = TimeRanges.of(1, 2);
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(30);
 
@@ -129,11 +129,11 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   public OtlpTarget httpTarget() {
-    return HttpTarget.ofPort(httpPort);
+    return new HttpTarget(otlpHttp(), Optional.empty());
   }
 
   public OtlpTarget httpTarget(String tenant) {
-    return HttpTarget.ofPort(httpPort, Optional.of(tenant));
+    return new HttpTarget(otlpHttp(), Optional.of(tenant));
   }
 
   public GrpcTarget grpcTarget(int connections) {

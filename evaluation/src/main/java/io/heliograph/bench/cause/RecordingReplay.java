@@ -3,6 +3,7 @@ package io.heliograph.bench.cause;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.heliograph.api.message.KeyValues;
 import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.bench.cause.RecordedDay.LogRow;
 import io.heliograph.bench.cause.RecordedDay.Piece;
@@ -11,7 +12,6 @@ import io.heliograph.bench.cause.RecordedDay.SpanRow;
 import io.heliograph.bench.data.Signal;
 import io.heliograph.bench.load.OtlpTarget;
 import io.opentelemetry.proto.common.v1.AnyValue;
-import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.LogsData;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -25,7 +25,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -37,7 +36,6 @@ final class RecordingReplay {
 
   static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  private static final long COPY_SHIFT_NANOS = 1_000_000;
   private static final int REQUEST_ITEMS = 4_000;
 
   /** No span has this ID. */
@@ -49,25 +47,10 @@ final class RecordingReplay {
 
   private final RecordedDay day;
   private final OtlpTarget target;
-  private final int copies;
-  private long spanCount;
-  private long recordCount;
 
-  /**
-   * @param copies the number of times that each trace and log record is sent, a millisecond apart
-   */
-  RecordingReplay(RecordedDay day, OtlpTarget target, int copies) {
+  RecordingReplay(RecordedDay day, OtlpTarget target) {
     this.day = day;
     this.target = target;
-    this.copies = copies;
-  }
-
-  long spanCount() {
-    return spanCount;
-  }
-
-  long recordCount() {
-    return recordCount;
   }
 
   /** Sends the traces and log records of some pieces, one after the other from a time. */
@@ -81,18 +64,14 @@ final class RecordingReplay {
               .sorted(Comparator.comparingLong(SpanRow::traceMicros))
               .toList();
       long pieceStart = start;
-      export(
-          Signal.TRACES,
-          spans,
-          (batch, shift) -> traces(batch, pieceStart + shift, injection + shift));
+      export(Signal.TRACES, spans, batch -> traces(batch, pieceStart, injection));
       List<LogRow> logs =
           day.logs().get(piece.recording()).stream()
               .filter(row -> has(piece, row.millis() / 1e3))
               .sorted(Comparator.comparingLong(LogRow::millis))
               .toList();
-      export(Signal.LOGS, logs, (batch, shift) -> logs(batch, injection + shift));
-      spanCount += (long) copies * spans.size();
-      recordCount += (long) copies * logs.size();
+      export(Signal.LOGS, logs, batch -> logs(batch, injection));
+
       start += piece.seconds() * NANOS_PER_SECOND;
     }
   }
@@ -188,23 +167,13 @@ final class RecordingReplay {
   }
 
   private static Resource resource(String service) {
-    return Resource.newBuilder()
-        .addAttributes(
-            KeyValue.newBuilder()
-                .setKey("service.name")
-                .setValue(AnyValue.newBuilder().setStringValue(service)))
-        .build();
+    return Resource.newBuilder().addAttributes(KeyValues.of("service.name", service)).build();
   }
 
-  /** Each request has all copies of its rows, so that the data arrives in time order. */
-  private <T> void export(Signal signal, List<T> rows, BiFunction<List<T>, Long, Message> shifted)
+  private <T> void export(Signal signal, List<T> rows, Function<List<T>, Message> request)
       throws IOException, InterruptedException {
-    for (List<T> batch : Lists.partition(rows, Math.ceilDiv(REQUEST_ITEMS, copies))) {
-      Message.Builder request = shifted.apply(batch, 0L).toBuilder();
-      for (int copy = 1; copy < copies; copy++) {
-        request.mergeFrom(shifted.apply(batch, copy * COPY_SHIFT_NANOS));
-      }
-      export(signal, request.build());
+    for (List<T> batch : Lists.partition(rows, REQUEST_ITEMS)) {
+      export(signal, request.apply(batch));
     }
   }
 

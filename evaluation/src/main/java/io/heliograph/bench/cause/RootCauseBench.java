@@ -1,20 +1,17 @@
 package io.heliograph.bench.cause;
 
-import static com.google.common.base.Preconditions.checkState;
 import static io.heliograph.bench.cause.RecordingReplay.NANOS_PER_SECOND;
 
+import io.heliograph.api.message.TimeRanges;
 import io.heliograph.api.v1.FindRootCauseRequest;
-import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.bench.cause.RecordedDay.Piece;
-import io.heliograph.bench.data.Signal;
 import io.heliograph.bench.load.OtlpTarget;
 import io.heliograph.bench.process.ServerCommandLine;
-import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.client.HeliographClient;
@@ -23,8 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,8 +37,6 @@ public final class RootCauseBench {
   private static final int BASELINE_PIECES = RANGE_SECONDS / RecordedFault.STEP_SECONDS;
   private static final int HEALTHY_PIECES_MIN = 3;
 
-  private static final int TIMED_RUNS = 5;
-
   private final ServerCommandLine command;
   private final Path recordings;
   private final Path work;
@@ -52,7 +45,7 @@ public final class RootCauseBench {
 
   /**
    * @param recordings has {@code labels.csv} and a folder for each day
-   * @param work an empty directory for the servers' data
+   * @param work an empty directory for the server's data
    */
   public RootCauseBench(ServerCommandLine command, Path recordings, Path work) {
     this.command = command;
@@ -81,7 +74,7 @@ public final class RootCauseBench {
       CauseScores scores,
       CaseFile cases)
       throws IOException, InterruptedException {
-    RecordingReplay replay = new RecordingReplay(day, target, 1);
+    RecordingReplay replay = new RecordingReplay(day, target);
     List<RecordedFault> faults = day.faults();
     replay.send(baseline(day), slot(0));
     replay.sendMetrics(new Piece(faults.getFirst().name(), -RANGE_SECONDS, RANGE_SECONDS), slot(0));
@@ -151,77 +144,6 @@ public final class RootCauseBench {
     return new Piece(fault.name(), 0, RANGE_SECONDS);
   }
 
-  /** Measures the analysis of the last fault, with the traffic of both ranges multiplied. */
-  public Section speed(int copies) throws IOException, InterruptedException {
-    RecordedDay day =
-        RecordedDay.read(
-            recordings, List.copyOf(RecordedDay.labels(recordings).values()).getLast());
-    RecordedFault fault = day.faults().getLast();
-    try (ServerUnderTest server = ServerUnderTest.start(command, work.resolve("speed"));
-        OtlpTarget target = server.httpTarget("speed");
-        HeliographClient client = client(server, "speed")) {
-      RecordingReplay replay = new RecordingReplay(day, target, copies);
-      replay.send(baseline(day), slot(0));
-      replay.send(List.of(afterInjection(fault)), slot(1));
-      server.settle(Signal.TRACES);
-      server.settle(Signal.LOGS);
-      List<Figure> figures = new ArrayList<>();
-      figures.add(Figure.of("analysis", "stored spans", (double) replay.spanCount(), "spans"));
-      figures.add(
-          Figure.of("analysis", "stored log records", (double) replay.recordCount(), "records"));
-      String first = time(server, client, figures);
-      return new Section(
-          "Time of one analysis",
-          figures,
-          List.of(
-              "The fault is a "
-                  + fault.kind()
-                  + " in "
-                  + fault.root()
-                  + ". The first suspect is "
-                  + first
-                  + "."));
-    }
-  }
-
-  private String time(ServerUnderTest server, HeliographClient client, List<Figure> figures)
-      throws IOException {
-    FindRootCauseRequest request = request(range(1, RANGE_SECONDS)).build();
-    RootCause cause = RootCause.getDefaultInstance();
-    double[] millis = new double[TIMED_RUNS];
-    long cpuNanos = server.process().cpuTime().nanos();
-    for (int run = 0; run < TIMED_RUNS; run++) {
-      long start = System.nanoTime();
-      FindRootCauseResponse response = client.correlationService().findRootCause(request);
-      checkState(
-          response.getStatistics().getComplete(),
-          "the analysis is incomplete: %s",
-          response.getStatistics().getWarningsList());
-      cause = response.getRootCause();
-      millis[run] = (System.nanoTime() - start) / 1e6;
-    }
-    figures.add(
-        Figure.of(
-            "analysis",
-            "sampled traces",
-            cause.getTraceCount() + cause.getBaselineTraceCount(),
-            "traces"));
-    figures.add(
-        Figure.of("analysis", "first since the server's start", millis[0], "ms")
-            .withTarget("< 3,000"));
-    Arrays.sort(millis);
-    figures.add(
-        Figure.of("analysis", "median of " + TIMED_RUNS, millis[TIMED_RUNS / 2], "ms")
-            .withTarget("< 3,000"));
-    figures.add(
-        Figure.of(
-            "analysis",
-            "server CPU, mean",
-            (server.process().cpuTime().nanos() - cpuNanos) / 1e6 / TIMED_RUNS,
-            "ms"));
-    return cause.getSuspectsCount() == 0 ? "missing" : cause.getSuspects(0).getService();
-  }
-
   private static HeliographClient client(ServerUnderTest server, String tenant) {
     return HeliographClient.on(
         server.channel(), new HeliographClient.Options(Optional.of(tenant), true));
@@ -236,9 +158,6 @@ public final class RootCauseBench {
   }
 
   private TimeRange range(int slot, int seconds) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(slot(slot))
-        .setEndUnixNano(slot(slot) + seconds * NANOS_PER_SECOND)
-        .build();
+    return TimeRanges.of(slot(slot), slot(slot) + seconds * NANOS_PER_SECOND);
   }
 }
