@@ -17,12 +17,12 @@ import java.util.List;
  * One signal's export requests in a memory-mapped file. Each is prefixed with its varint length, as
  * otlpload writes them. Immutable; the mapping lives as long as the object.
  */
-public final class RequestFile implements Requests {
+public final class RequestFile {
 
   /**
    * A request's location and item count.
    *
-   * @param resource see {@link Requests#resource}
+   * @param resource a hash of the resource that the request comes from
    */
   private record Entry(long offset, int length, int items, int resource) {}
 
@@ -97,28 +97,27 @@ public final class RequestFile implements Requests {
         });
   }
 
-  @Override
   public Signal signal() {
     return signal;
   }
 
-  @Override
+  /** Number of requests. */
   public int size() {
     return entries.size();
   }
 
-  @Override
+  /** Returns a request's bytes in an array that the caller owns. */
   public byte[] request(int index) {
     Entry entry = entries.get(index);
     return bytes.asSlice(entry.offset(), entry.length()).toArray(ValueLayout.JAVA_BYTE);
   }
 
-  @Override
+  /** Returns the number of valid items in a request. */
   public int items(int index) {
     return entries.get(index).items();
   }
 
-  @Override
+  /** A hash of the resource that a request comes from. */
   public int resource(int index) {
     return entries.get(index).resource();
   }

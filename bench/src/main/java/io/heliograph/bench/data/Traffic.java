@@ -2,7 +2,7 @@ package io.heliograph.bench.data;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.IntFunction;
 
 /**
  * Replays a file's requests as live traffic. Each pass has new trace and span IDs, and its data
@@ -34,54 +34,26 @@ public final class Traffic {
     return file.signal();
   }
 
-  /** Returns the next requests. Each retrieval of a request yields new data. */
-  public Requests next() {
-    return new Endless(started.get());
+  public RequestFile file() {
+    return file;
   }
 
-  private final class Endless implements Requests {
-    private final int firstPass;
-    private final AtomicIntegerArray retrievals = new AtomicIntegerArray(file.size());
-
-    Endless(int firstPass) {
-      this.firstPass = firstPass;
-    }
-
-    @Override
-    public Signal signal() {
-      return file.signal();
-    }
-
-    @Override
-    public int size() {
-      return file.size();
-    }
-
-    @Override
-    public byte[] request(int index) {
-      int pass = firstPass + retrievals.getAndIncrement(index);
-      started.accumulateAndGet(pass + 1, Math::max);
+  /** Starts a pass, and returns its requests by their index in the file. */
+  public IntFunction<byte[]> next() {
+    int pass = started.getAndIncrement();
+    RequestRewriter rewriter = RequestRewriter.ofPass(pass, shiftNanos(pass));
+    return index -> {
       byte[] request = file.request(index);
-      RequestRewriter.ofPass(pass, shiftNanos(pass)).apply(file.signal(), request);
+      rewriter.apply(file.signal(), request);
       return request;
-    }
+    };
+  }
 
-    private long shiftNanos(int pass) {
-      return switch (file.signal()) {
-        case METRICS -> DataSet.SPAN.multipliedBy(pass + 1L).minus(FIRST_AGE).toNanos();
-        case TRACES -> SPAN_LEAD.toNanos();
-        case LOGS -> 0;
-      };
-    }
-
-    @Override
-    public int items(int index) {
-      return file.items(index);
-    }
-
-    @Override
-    public int resource(int index) {
-      return file.resource(index);
-    }
+  private long shiftNanos(int pass) {
+    return switch (file.signal()) {
+      case METRICS -> DataSet.SPAN.multipliedBy(pass + 1L).minus(FIRST_AGE).toNanos();
+      case TRACES -> SPAN_LEAD.toNanos();
+      case LOGS -> 0;
+    };
   }
 }

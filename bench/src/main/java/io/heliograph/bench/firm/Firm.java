@@ -160,8 +160,7 @@ public final class Firm implements AutoCloseable {
 
   /** The server's CPU time so far, without the JIT compilers. */
   double cpuSeconds() {
-    return server.process().cpuTime().minus(server.process().threadTimes().compiling()).nanos()
-        / 1e9;
+    return server.process().workNanos() / 1e9;
   }
 
   /** Forces a full garbage collection, and leaves a class histogram in {@code heap.txt}. */

@@ -57,10 +57,9 @@ public final class FullLoad {
           background.start(() -> SpanProbes.measure(server, background::isOver));
       Thread.sleep(replay.minute().multipliedBy(QUIET_MINUTES));
       user.runUntil(() -> System.nanoTime() - endNanos >= 0);
-      long cpuNanos = server.process().cpuTime().nanos();
+      long cpuNanos = server.process().cpuNanos();
       Thread.sleep(replay.loop());
-      double cores =
-          (double) (server.process().cpuTime().nanos() - cpuNanos) / replay.loop().toNanos();
+      double cores = (double) (server.process().cpuNanos() - cpuNanos) / replay.loop().toNanos();
       List<Double> delays = background.finish(freshness);
       double p95 = Quantiles.percentiles().index(95).compute(delays);
       ResourceUse resources = background.finish(use);

@@ -30,7 +30,7 @@ record ResourceUse(List<Double> cores, List<Double> stolenCores, List<Double> me
     List<Double> megabytes = new ArrayList<>();
     do {
       long startNanos = System.nanoTime();
-      long cpuNanos = process.cpuTime().nanos();
+      long cpuNanos = process.cpuNanos();
       long stolenNanos = ProcFile.stolenNanos();
       double peak = 0;
       do {
@@ -39,7 +39,7 @@ record ResourceUse(List<Double> cores, List<Double> stolenCores, List<Double> me
         peak = Math.max(peak, process.anonymousMegabytes());
       } while (System.nanoTime() - startNanos < minute.toNanos() && !isOver.getAsBoolean());
       double nanos = (double) (System.nanoTime() - startNanos);
-      cores.add((process.cpuTime().nanos() - cpuNanos) / nanos);
+      cores.add((process.cpuNanos() - cpuNanos) / nanos);
       stolenCores.add((ProcFile.stolenNanos() - stolenNanos) / nanos);
       megabytes.add(peak);
       System.err.printf(

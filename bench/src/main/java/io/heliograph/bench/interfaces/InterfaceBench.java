@@ -70,7 +70,7 @@ public final class InterfaceBench {
             .sorted(Comparator.comparingInt((JsonNode trace) -> trace.required("spans").asInt()))
             .map(trace -> trace.required("trace_id").asString())
             .toList();
-    ReadTimer timer = new ReadTimer(() -> workNanos(server), period);
+    ReadTimer timer = new ReadTimer(server.process()::workNanos, period);
     try (HeliographClient client = server.client()) {
       Reads reads = new Reads(server, client, cli, start, end);
       return List.of(
@@ -81,9 +81,5 @@ public final class InterfaceBench {
           timer.compare("samples", reads.samples("vector(1)", STEP)),
           timer.compare("samples", reads.samples("system_cpu_time_seconds_total", STEP)));
     }
-  }
-
-  private static long workNanos(ServerUnderTest server) {
-    return server.process().cpuTime().nanos() - server.process().threadTimes().compiling().nanos();
   }
 }

@@ -1,15 +1,21 @@
 package io.heliograph.bench.load;
 
-import io.heliograph.bench.data.Requests;
+import io.heliograph.bench.data.RequestFile;
 import io.heliograph.bench.data.Signal;
+import io.heliograph.bench.data.Traffic;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Sends requests to a target from several threads. Each request is assigned to one sender, which
@@ -23,18 +29,20 @@ public final class LoadGenerator {
   private LoadGenerator() {}
 
   /**
-   * Sends each request once, as fast as the target accepts them.
+   * Sends the next pass of requests, as fast as the target accepts them.
    *
    * @param senders the number of concurrent requests
    * @return the number of acknowledged items
    * @throws IOException if a request failed permanently
    */
-  public static long run(Requests requests, OtlpTarget target, int senders)
+  public static long run(Traffic traffic, OtlpTarget target, int senders)
       throws IOException, InterruptedException {
+    RequestFile file = traffic.file();
+    IntFunction<byte[]> pass = traffic.next();
     List<Callable<Long>> tasks = new ArrayList<>();
-    for (int[] assigned : assignments(requests, senders)) {
+    for (List<Integer> assigned : assignments(file, senders)) {
       int senderIndex = tasks.size();
-      tasks.add(() -> send(requests, assigned, target, senderIndex));
+      tasks.add(() -> send(file, pass, assigned, target, senderIndex));
     }
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("sender-", 0).factory())) {
@@ -48,34 +56,33 @@ public final class LoadGenerator {
     }
   }
 
-  private static long send(Requests requests, int[] assigned, OtlpTarget target, int senderIndex)
+  private static long send(
+      RequestFile file,
+      IntFunction<byte[]> pass,
+      List<Integer> assigned,
+      OtlpTarget target,
+      int senderIndex)
       throws IOException, InterruptedException {
     long items = 0;
     for (int request : assigned) {
-      byte[] payload = requests.request(request);
-      while (target.send(requests.signal(), payload, senderIndex) == OtlpTarget.Outcome.THROTTLED) {
+      byte[] payload = pass.apply(request);
+      while (target.send(file.signal(), payload, senderIndex) == OtlpTarget.Outcome.THROTTLED) {
         Thread.sleep(RETRY_MILLIS);
       }
-      items += requests.items(request);
+      items += file.items(request);
     }
     return items;
   }
 
-  private static List<int[]> assignments(Requests requests, int senders) {
-    List<List<Integer>> assignments = new ArrayList<>();
-    for (int i = 0; i < senders; i++) {
-      assignments.add(new ArrayList<>());
-    }
-    for (int i = 0; i < requests.size(); i++) {
-      int senderIndex =
-          requests.signal() == Signal.METRICS
-              ? Math.floorMod(requests.resource(i), senders)
-              : i % senders;
-      assignments.get(senderIndex).add(i);
-    }
-    return assignments.stream()
-        .filter(indexes -> !indexes.isEmpty())
-        .map(indexes -> indexes.stream().mapToInt(Integer::intValue).toArray())
-        .toList();
+  private static Collection<List<Integer>> assignments(RequestFile file, int senders) {
+    boolean isByResource = file.signal() == Signal.METRICS;
+    return IntStream.range(0, file.size())
+        .boxed()
+        .collect(
+            Collectors.groupingBy(
+                i -> Math.floorMod(isByResource ? file.resource(i) : i, senders),
+                TreeMap::new,
+                Collectors.toList()))
+        .values();
   }
 }

@@ -1,12 +1,16 @@
 package io.heliograph.bench.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A Heliograph or peer process under measurement. Its output goes to a file. Closing requests a
@@ -81,16 +85,39 @@ public final class MeasuredProcess implements AutoCloseable {
   }
 
   /** CPU time since it started. */
-  public CpuTime cpuTime() {
-    return CpuTime.ofProcess(process.toHandle());
+  public long cpuNanos() {
+    List<String> stat = ProcFile.lines(Path.of("/proc", "" + pid(), "stat"));
+    return stat.isEmpty()
+        ? process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()
+        : ProcFile.cpuNanos(stat.getFirst());
+  }
+
+  /** The CPU time of the live threads of the JIT compilers, which are busiest after startup. */
+  public long compilingNanos() {
+    try (Stream<Path> threads = Files.list(Path.of("/proc", "" + pid(), "task"))) {
+      return threads
+          .flatMap(thread -> ProcFile.lines(thread.resolve("stat")).stream().limit(1))
+          .filter(stat -> ProcFile.command(stat).matches("C[12] Compiler.*"))
+          .mapToLong(ProcFile::cpuNanos)
+          .sum();
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      return 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The CPU time without JIT compilation. */
+  public long workNanos() {
+    return cpuNanos() - compilingNanos();
   }
 
   /** Waits until it has stopped indexing, merging and compiling. Returns false after a timeout. */
   public boolean awaitIdle(Duration timeout) throws InterruptedException {
     for (long i = 0; i < timeout.dividedBy(IDLE_PERIOD); i++) {
-      long before = cpuTime().nanos();
+      long before = cpuNanos();
       Thread.sleep(IDLE_PERIOD);
-      if (cpuTime().nanos() - before < IDLE_CPU.toNanos()) {
+      if (cpuNanos() - before < IDLE_CPU.toNanos()) {
         return true;
       }
     }
@@ -105,10 +132,6 @@ public final class MeasuredProcess implements AutoCloseable {
               + output
               + " is still busy after 10 minutes; the next measurement includes that work");
     }
-  }
-
-  public ThreadTimes threadTimes() {
-    return ThreadTimes.of(pid());
   }
 
   /** Returns the current anonymous RSS, which excludes mapped files. */

@@ -57,12 +57,11 @@ public final class ProcFile {
    *
    * @param stat the content of its {@code stat} file
    */
-  static CpuTime cpuTime(String stat) {
+  static long cpuNanos(String stat) {
     // The command name may contain spaces and parentheses.
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-    return new CpuTime(
-        Long.parseLong(fields[USER_TIME]) * NANOS_PER_TICK,
-        Long.parseLong(fields[SYSTEM_TIME]) * NANOS_PER_TICK);
+    return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]))
+        * NANOS_PER_TICK;
   }
 
   /** The CPU time that a hypervisor has given to other machines since the boot; 0 if unknown. */

@@ -59,7 +59,7 @@ record Competitor(
   }
 
   long cpuNanos() {
-    return process.cpuTime().nanos();
+    return process.cpuNanos();
   }
 
   /** Waits until the server has stopped indexing, merging and compiling; ten minutes at most. */

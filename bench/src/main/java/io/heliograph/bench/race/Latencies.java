@@ -1,7 +1,6 @@
 package io.heliograph.bench.race;
 
 import com.google.common.math.Quantiles;
-import io.heliograph.bench.process.ThreadTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ final class Latencies {
 
   /** Like {@link #record}, but returns the last response, which may be empty. */
   byte[] recordUnchecked(HttpQuery query, Duration period) throws IOException {
-    ThreadTimes threadsBefore = server.process().threadTimes();
+    long compilingBefore = server.process().compilingNanos();
     long cpuBefore = server.cpuNanos();
     long start = System.nanoTime();
     byte[] response;
@@ -41,8 +40,7 @@ final class Latencies {
     } while (System.nanoTime() - start < period.toNanos());
     cpuNanos += server.cpuNanos() - cpuBefore;
     // A compiler thread that has ended makes the difference negative.
-    compilingNanos +=
-        Math.max(0, server.process().threadTimes().since(threadsBefore).compiling().nanos());
+    compilingNanos += Math.max(0, server.process().compilingNanos() - compilingBefore);
     return response;
   }
 

@@ -58,7 +58,7 @@ final class ComparedServer implements AutoCloseable {
   long workNanos() throws IOException {
     MeasuredProcess process = server.process();
     process.requireAlive();
-    return process.cpuTime().nanos() - process.threadTimes().compiling().nanos();
+    return process.workNanos();
   }
 
   /** Stops the server, and returns the disk usage per item of all that it has received. */
@@ -68,7 +68,7 @@ final class ComparedServer implements AutoCloseable {
 
   /** Sends the next pass and waits until it is searchable. */
   private void takeTurn(Traffic traffic) throws IOException, InterruptedException {
-    long sent = LoadGenerator.run(traffic.next(), target, SENDERS);
+    long sent = LoadGenerator.run(traffic, target, SENDERS);
     items += sent;
     storedItems.merge(traffic.signal(), sent, Long::sum);
     server.awaitApplied(traffic.signal());

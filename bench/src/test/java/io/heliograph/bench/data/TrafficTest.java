@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,29 +28,29 @@ class TrafficTest {
   @Test
   void request_hasNewTraces_eachTime() throws IOException {
     Traffic traffic = new Traffic(traces());
-    Requests first = traffic.next();
-    assertThat(traceId(first.request(0)))
-        .isNotEqualTo(traceId(first.request(0)))
-        .isNotEqualTo(traceId(traffic.next().request(0)));
+
+    assertThat(traceId(traffic.next().apply(0)))
+        .isNotEqualTo(traceId(traffic.next().apply(0)))
+        .isNotEqualTo(traceId(traffic.next().apply(0)));
   }
 
-  /** However far the senders came before, no series goes back in time. */
+  /** No series goes back in time. */
   @Test
   void points_areLater_eachTime() throws IOException {
     Traffic traffic = new Traffic(metrics());
-    Requests first = traffic.next();
-    int last = first.size() - 1;
-    long once = timeUnixNano(first.request(last));
-    long twice = timeUnixNano(first.request(last));
+
+    int last = traffic.file().size() - 1;
+    long once = timeUnixNano(traffic.next().apply(last));
+    long twice = timeUnixNano(traffic.next().apply(last));
     assertThat(twice).isEqualTo(once + DataSet.SPAN.toNanos());
-    assertThat(timeUnixNano(traffic.next().request(0))).isGreaterThan(twice);
+    assertThat(timeUnixNano(traffic.next().apply(0))).isGreaterThan(twice);
   }
 
   @Test
   void spans_areNeverLate() throws IOException {
     Traffic traffic = new Traffic(traces());
     for (int pass = 0; pass < 2; pass++) {
-      assertThat(span(traffic.next().request(0)).getStartTimeUnixNano())
+      assertThat(span(traffic.next().apply(0)).getStartTimeUnixNano())
           .isGreaterThan(NOW + DataSet.SPAN.toNanos());
     }
   }
@@ -58,10 +59,10 @@ class TrafficTest {
   @Test
   void child_keepsItsParent() throws IOException {
     Traffic traffic = new Traffic(traces());
-    var _ = traffic.next().request(0);
-    Requests second = traffic.next();
-    Span parent = span(second.request(0));
-    Span child = span(second.request(1));
+    var _ = traffic.next().apply(0);
+    IntFunction<byte[]> second = traffic.next();
+    Span parent = span(second.apply(0));
+    Span child = span(second.apply(1));
     assertThat(parent.getSpanId()).isNotEqualTo(id("span-001"));
     assertThat(child.getTraceId()).isEqualTo(parent.getTraceId());
     assertThat(child.getParentSpanId()).isEqualTo(parent.getSpanId());

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +16,7 @@ class ProcFileTest {
 
   @Test
   void cpuTime_isReadAfterANameWithParentheses() {
-    assertThat(ProcFile.cpuTime(STAT)).isEqualTo(new CpuTime(2_500_000_000L, 370_000_000L));
+    assertThat(ProcFile.cpuNanos(STAT)).isEqualTo(2_500_000_000L + 370_000_000L);
     assertThat(ProcFile.command(STAT)).isEqualTo("a (b) c");
   }
 
@@ -34,21 +33,6 @@ class ProcFileTest {
     assertThat(ProcFile.bytes(file.toString(), "VmHWM")).hasValue(1_048_576);
     assertThat(ProcFile.bytes(file.toString(), "Name")).isEmpty();
     assertThat(ProcFile.bytes(directory.resolve("none").toString(), "VmHWM")).isEmpty();
-  }
-
-  @Test
-  void kindsOfThreads_haveNoNumbers() {
-    assertThat(ThreadTimes.kind("receiver-worker-12")).isEqualTo("receiver-worker");
-    assertThat(ThreadTimes.kind("GC Thread#1")).isEqualTo("GC Thread");
-    assertThat(ThreadTimes.kind("ingest-log")).isEqualTo("ingest-log");
-  }
-
-  @Test
-  void timeSince_isTheDifference_andAllOfANewThread() {
-    ThreadTimes before = new ThreadTimes(Map.of("old", new CpuTime(5, 1)));
-    ThreadTimes after = new ThreadTimes(Map.of("old", new CpuTime(7, 4), "new", new CpuTime(3, 2)));
-    assertThat(after.since(before).byName())
-        .isEqualTo(Map.of("old", new CpuTime(2, 3), "new", new CpuTime(3, 2)));
   }
 
   @Test
