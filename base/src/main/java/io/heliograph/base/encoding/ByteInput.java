@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * Reads little-endian bytes. Invalid or truncated input causes a {@link CorruptBytesException}.
@@ -137,6 +140,15 @@ public final class ByteInput {
   /** Reads the number of elements that follow, each of which takes at least one byte. */
   public int count() {
     return size("count", remaining());
+  }
+
+  /** Reads the output of {@link ByteOutput#list} into a mutable list. */
+  public <T> List<T> list(Supplier<T> element) {
+    List<T> elements = new ArrayList<>();
+    for (int remaining = count(); remaining > 0; remaining--) {
+      elements.add(element.get());
+    }
+    return elements;
   }
 
   /** Reads a varint that must be from 0 to {@code max}. */

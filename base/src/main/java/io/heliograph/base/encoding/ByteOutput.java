@@ -6,7 +6,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** A growing little-endian byte buffer, read by {@link ByteInput}. Confined to one thread. */
@@ -140,6 +142,12 @@ public final class ByteOutput {
   /** Writes a length-prefixed UTF-8 string. */
   public void string(String value) {
     byteString(value.getBytes(UTF_8));
+  }
+
+  /** Writes the number of elements, and then lets {@code element} write each. */
+  public <T> void list(Collection<T> elements, Consumer<T> element) {
+    varint(elements.size());
+    elements.forEach(element);
   }
 
   /** The number of bytes that {@link #varint} writes for a value. */

@@ -80,41 +80,46 @@ record InventoryFile(Path path, Path directory) {
 
   private ByteOutput encode(List<Entry> entries) {
     ByteOutput out = new ByteOutput(128 * (1 + entries.size()));
-    out.varint(entries.size());
-    for (Entry entry : entries) {
-      out.string(directory.relativize(entry.path()).toString());
-      out.u8(ROLES.indexOf(entry.role()));
-      out.u64(entry.revision().extent());
-      out.u64(entry.revision().edits());
-      out.u64(entry.endOffset());
-      Content content = entry.content();
-      out.string(content.tenant());
-      out.u64(content.firstUnixNanos());
-      out.u64(content.lastUnixNanos());
-      out.u64(content.agedFromUnixNanos());
-      out.string(content.unit());
-      out.varint(content.items());
-      out.varint(content.gaps().asRanges().size());
-      for (Range<Long> gap : content.gaps().asRanges()) {
-        out.u64(gap.lowerEndpoint());
-        out.u64(gap.upperEndpoint());
-      }
-    }
+    out.list(
+        entries,
+        entry -> {
+          out.string(directory.relativize(entry.path()).toString());
+          out.u8(ROLES.indexOf(entry.role()));
+          out.u64(entry.revision().extent());
+          out.u64(entry.revision().edits());
+          out.u64(entry.endOffset());
+          Content content = entry.content();
+          out.string(content.tenant());
+          out.u64(content.firstUnixNanos());
+          out.u64(content.lastUnixNanos());
+          out.u64(content.agedFromUnixNanos());
+          out.string(content.unit());
+          out.varint(content.items());
+          out.varint(content.gaps().asRanges().size());
+          for (Range<Long> gap : content.gaps().asRanges()) {
+            out.u64(gap.lowerEndpoint());
+            out.u64(gap.upperEndpoint());
+          }
+        });
     return out;
   }
 
   private List<Entry> decode(ByteInput in) {
-    List<Entry> entries = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
-      entries.add(
-          new Entry(
-              resolve(in.string()),
-              role(in.u8()),
-              new Revision(in.u64(), in.u64()),
-              in.u64(),
-              new Content(
-                  in.string(), in.u64(), in.u64(), in.u64(), in.string(), in.varint(), gaps(in))));
-    }
+    List<Entry> entries =
+        in.list(() ->
+            new Entry(
+                resolve(in.string()),
+                role(in.u8()),
+                new Revision(in.u64(), in.u64()),
+                in.u64(),
+                new Content(
+                    in.string(),
+                    in.u64(),
+                    in.u64(),
+                    in.u64(),
+                    in.string(),
+                    in.varint(),
+                    gaps(in))));
     return entries;
   }
 

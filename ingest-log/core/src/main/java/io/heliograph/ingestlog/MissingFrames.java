@@ -140,31 +140,30 @@ final class MissingFrames {
 
   void encode(ByteOutput out) {
     List<Gap> known = gaps;
-    out.varint(known.size());
-    for (Gap gap : known) {
-      out.varint(gap.partition());
-      out.varint(gap.fromOffset());
-      out.varint(gap.toOffset());
-      out.u8(gap.reason().code());
-      out.string(gap.detail());
-      out.u64(gap.afterUnixNanos());
-      out.u64(gap.beforeUnixNanos());
-    }
+    out.list(
+        known,
+        gap -> {
+          out.varint(gap.partition());
+          out.varint(gap.fromOffset());
+          out.varint(gap.toOffset());
+          out.u8(gap.reason().code());
+          out.string(gap.detail());
+          out.u64(gap.afterUnixNanos());
+          out.u64(gap.beforeUnixNanos());
+        });
   }
 
   static MissingFrames decode(ByteInput in) {
-    List<Gap> known = new ArrayList<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      known.add(
-          new Gap(
-              in.size(),
-              in.varint(),
-              in.varint(),
-              GapReason.ofCode(in.u8()),
-              in.string(),
-              in.u64(),
-              in.u64()));
-    }
+    List<Gap> known =
+        in.list(() ->
+            new Gap(
+                in.size(),
+                in.varint(),
+                in.varint(),
+                GapReason.ofCode(in.u8()),
+                in.string(),
+                in.u64(),
+                in.u64()));
     MissingFrames missing = new MissingFrames();
     missing.gaps = List.copyOf(known);
     return missing;

@@ -3,7 +3,6 @@ package io.heliograph.ingestlog;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,8 +29,7 @@ public record RetentionExtension(
     payload.u8(signal.code());
     payload.string(tenant);
     payload.varint(period.toNanos());
-    payload.varint(thinningAges.size());
-    thinningAges.forEach(age -> payload.varint(age.toNanos()));
+    payload.list(thinningAges, age -> payload.varint(age.toNanos()));
     return TimeFrames.frame(FRAME_TENANT, receivedUnixNanos, payload);
   }
 
@@ -43,10 +41,7 @@ public record RetentionExtension(
   private static RetentionExtension decode(Signal signal, ByteInput in) {
     String tenant = in.string();
     Duration period = Duration.ofNanos(in.varint());
-    List<Duration> ages = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
-      ages.add(Duration.ofNanos(in.varint()));
-    }
+    List<Duration> ages = in.list(() -> Duration.ofNanos(in.varint()));
     return new RetentionExtension(signal, tenant, period, ages);
   }
 }

@@ -3,7 +3,6 @@ package io.heliograph.cluster;
 import com.google.common.base.Ascii;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,17 +24,13 @@ public record ArchiveHealth(long snapshotUnixNanos, long logUnixNanos, List<Stri
   void encode(ByteOutput out) {
     out.u64(snapshotUnixNanos);
     out.u64(logUnixNanos);
-    out.varint(errors.size());
-    errors.forEach(out::string);
+    out.list(errors, out::string);
   }
 
   static ArchiveHealth decode(ByteInput in) {
     long snapshotUnixNanos = in.u64();
     long logUnixNanos = in.u64();
-    List<String> errors = new ArrayList<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      errors.add(in.string());
-    }
+    List<String> errors = in.list(in::string);
     return new ArchiveHealth(snapshotUnixNanos, logUnixNanos, errors);
   }
 }

@@ -3,7 +3,6 @@ package io.heliograph.cluster;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +67,7 @@ record HeartbeatHistory(
     out.string(lease.holder());
     out.u64(lease.sinceUnixNanos());
     out.u64(lease.changedOffset());
-    out.varint(epochs.size());
-    epochs.forEach(out::varint);
+    out.list(epochs, out::varint);
     out.varint(servers.size());
     for (ReceivedHeartbeat latest : servers.values()) {
       latest.beat().encode(out);
@@ -79,10 +77,7 @@ record HeartbeatHistory(
 
   static HeartbeatHistory decode(ByteInput in) {
     LeaseState lease = new LeaseState(in.varint(), in.string(), in.u64(), in.u64());
-    List<Long> epochs = new ArrayList<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      epochs.add(in.varint());
-    }
+    List<Long> epochs = in.list(in::varint);
     Map<String, ReceivedHeartbeat> servers = new TreeMap<>();
     for (int remaining = in.count(); remaining > 0; remaining--) {
       ReceivedHeartbeat latest = new ReceivedHeartbeat(Heartbeat.decode(in), in.u64());

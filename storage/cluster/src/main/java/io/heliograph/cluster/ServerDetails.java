@@ -81,8 +81,7 @@ public record ServerDetails(
     out.u8(canLead ? 1 : 0);
     PreviousCapabilities.write(out);
     out.varint(version);
-    out.varint(olderServers.size());
-    olderServers.forEach(out::string);
+    out.list(olderServers, out::string);
   }
 
   /**

@@ -3,7 +3,6 @@ package io.heliograph.cluster;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -46,24 +45,23 @@ public record ServerReport(Identity identity, Duration lag, String failure, List
     out.u64(identity.startUnixNanos());
     out.varint(lag.toMillis());
     out.string(failure);
-    out.varint(stores.size());
-    for (Store store : stores) {
-      out.string(store.name());
-      out.varint(store.appliedOffset());
-      out.varint(store.checkpointedOffset());
-      out.varint(store.lagFrames());
-      out.varint(store.sizeBytes());
-    }
+    out.list(
+        stores,
+        store -> {
+          out.string(store.name());
+          out.varint(store.appliedOffset());
+          out.varint(store.checkpointedOffset());
+          out.varint(store.lagFrames());
+          out.varint(store.sizeBytes());
+        });
   }
 
   static ServerReport decode(ByteInput in) {
     Identity identity = new Identity(in.string(), in.string(), in.string(), in.u64());
     Duration lag = Duration.ofMillis(in.varint());
     String failure = in.string();
-    List<Store> stores = new ArrayList<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      stores.add(new Store(in.string(), in.varint(), in.varint(), in.varint(), in.varint()));
-    }
+    List<Store> stores =
+        in.list(() -> new Store(in.string(), in.varint(), in.varint(), in.varint(), in.varint()));
     return new ServerReport(identity, lag, failure, stores);
   }
 }

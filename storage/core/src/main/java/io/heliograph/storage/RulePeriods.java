@@ -61,8 +61,7 @@ public record RulePeriods(long readUnixNanos, ImmutableTable<String, String, Per
       out.varint(period.expiry.toNanos());
       out.varint(period.longestRule.toNanos());
       out.varint(period.shortestKept.toNanos());
-      out.varint(period.thinningAges.size());
-      period.thinningAges.forEach(age -> out.varint(age.toNanos()));
+      out.list(period.thinningAges, age -> out.varint(age.toNanos()));
     }
   }
 

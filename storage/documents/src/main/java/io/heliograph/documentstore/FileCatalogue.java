@@ -3,7 +3,6 @@ package io.heliograph.documentstore;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.documentstore.Rejections.RejectedChange;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,16 +55,15 @@ record FileCatalogue(
     new TreeMap<>(rejections)
         .forEach((tenant, rejected) -> {
           out.string(tenant);
-          out.varint(rejected.size());
-          rejected.forEach(rejection -> encode(rejection, out));
+          out.list(rejected, rejection -> encode(rejection, out));
         });
-    out.varint(forgotten.size());
-    for (Forgotten document : forgotten) {
-      out.string(document.tenant());
-      encode(document.key(), out);
-    }
-    out.varint(entries.size());
-    entries.forEach(entry -> encode(entry, out));
+    out.list(
+        forgotten,
+        document -> {
+          out.string(document.tenant());
+          encode(document.key(), out);
+        });
+    out.list(entries, entry -> encode(entry, out));
     return out.toByteArray();
   }
 
@@ -105,20 +103,12 @@ record FileCatalogue(
     Map<String, List<RejectedChange>> rejections = new TreeMap<>();
     for (int i = in.count(); i > 0; i--) {
       String tenant = in.string();
-      List<RejectedChange> rejected = new ArrayList<>();
-      for (int j = in.count(); j > 0; j--) {
-        rejected.add(new RejectedChange(in.uuid(), in.varint(), in.u8() == 1));
-      }
+      List<RejectedChange> rejected =
+          in.list(() -> new RejectedChange(in.uuid(), in.varint(), in.u8() == 1));
       rejections.put(tenant, rejected);
     }
-    List<Forgotten> forgotten = new ArrayList<>();
-    for (int i = in.count(); i > 0; i--) {
-      forgotten.add(new Forgotten(in.string(), key(in)));
-    }
-    List<Entry> entries = new ArrayList<>();
-    for (int i = in.count(); i > 0; i--) {
-      entries.add(entry(in));
-    }
+    List<Forgotten> forgotten = in.list(() -> new Forgotten(in.string(), key(in)));
+    List<Entry> entries = in.list(() -> entry(in));
     return new FileCatalogue(log, rejections, forgotten, entries);
   }
 

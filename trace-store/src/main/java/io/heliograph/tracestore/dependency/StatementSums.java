@@ -136,8 +136,7 @@ final class StatementSums {
     out.varint(statements.size());
     for (StatementCalls calls : statements()) {
       out.string(calls.text());
-      out.varint(calls.services().size());
-      calls.services().forEach(out::string);
+      out.list(calls.services(), out::string);
       calls.red().encode(out);
       encode(calls.slowest(), out);
       out.zigzag(calls.slowestNanos());

@@ -191,8 +191,7 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
       out.varint(requireNonNull(numbers.get(directory)));
       out.varint(entry.rows());
       out.varint(entry.generation());
-      out.varint(entry.dependencies().size());
-      entry.dependencies().forEach(other -> out.varint(requireNonNull(numbers.get(other))));
+      out.list(entry.dependencies(), other -> out.varint(requireNonNull(numbers.get(other))));
     });
     return out;
   }

@@ -22,8 +22,7 @@ public final class Hold {
   }
 
   static void encode(Set<String> keys, ByteOutput out) {
-    out.varint(keys.size());
-    keys.forEach(key -> CommitFields.text(out, key));
+    out.list(keys, key -> CommitFields.text(out, key));
   }
 
   public static Set<String> decode(String key, byte[] bytes) {

@@ -9,7 +9,6 @@ import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.Checksum;
 import io.heliograph.base.encoding.CorruptBytesException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,13 +129,13 @@ public record SnapshotList(
       out.byteString(store.getBytes(US_ASCII));
       out.u64(offset);
     });
-    out.varint(directories.size());
-    directories.forEach(directory -> out.byteString(directory.getBytes(US_ASCII)));
-    out.varint(files.size());
-    for (Entry file : files) {
-      out.byteString(file.name().getBytes(US_ASCII));
-      out.u64(file.lengthBytes());
-    }
+    out.list(directories, directory -> out.byteString(directory.getBytes(US_ASCII)));
+    out.list(
+        files,
+        file -> {
+          out.byteString(file.name().getBytes(US_ASCII));
+          out.u64(file.lengthBytes());
+        });
     out.u32(Checksum.of(out.array(), 0, out.length()));
     return out.toByteArray();
   }
@@ -173,14 +172,8 @@ public record SnapshotList(
     for (int remaining = in.count(); remaining > 0; remaining--) {
       offsets.put(name(in), in.u64());
     }
-    List<String> directories = new ArrayList<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      directories.add(name(in));
-    }
-    List<Entry> files = new ArrayList<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      files.add(new Entry(name(in), in.u64()));
-    }
+    List<String> directories = in.list(() -> name(in));
+    List<Entry> files = in.list(() -> new Entry(name(in), in.u64()));
     if (in.remaining() > 0) {
       throw new CorruptBytesException(
           "unexpected trailing bytes: " + in.remaining() + " (expected: 0)");

@@ -77,8 +77,7 @@ public final class FilterCodec {
       }
       case Filter.In in -> {
         put(IN, in.field(), out);
-        out.varint(in.values().size());
-        in.values().forEach(value -> put(value, out));
+        out.list(in.values(), value -> put(value, out));
       }
       case Filter.Exists exists -> put(EXISTS, exists.field(), out);
       case Filter.Regex(Field field, String pattern) -> put(REGEX, field, pattern, out);
@@ -99,8 +98,7 @@ public final class FilterCodec {
 
   private static void putAll(int code, List<Filter> parts, ByteOutput out) {
     out.u8(code);
-    out.varint(parts.size());
-    parts.forEach(part -> encode(part, out));
+    out.list(parts, part -> encode(part, out));
   }
 
   private static void put(int code, Field field, ByteOutput out) {

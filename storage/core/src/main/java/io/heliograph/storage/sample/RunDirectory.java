@@ -85,8 +85,7 @@ record RunDirectory(Path directory, Path store, Sampler sampler) {
     out.varint(header.rows());
     out.varint(header.omitted());
     out.varint(header.sizeBytes());
-    out.varint(children.size());
-    children.forEach(child -> out.u64(child.id));
+    out.list(children, child -> out.u64(child.id));
     source.ifPresent(pages -> {
       out.string(store.relativize(pages.partition()).toString());
       out.u64(pages.previousId());
@@ -107,10 +106,7 @@ record RunDirectory(Path directory, Path store, Sampler sampler) {
             in.size(),
             in.size(),
             in.varint());
-    List<Long> children = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
-      children.add(in.u64());
-    }
+    List<Long> children = in.list(in::u64);
     if (!children.isEmpty()) {
       return new Stored(id, header, Optional.empty(), children);
     }

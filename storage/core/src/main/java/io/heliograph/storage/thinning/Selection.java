@@ -6,7 +6,6 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.FilterCodec;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -51,20 +50,19 @@ public record Selection(TraceSet traces, double traceSampleRate, List<Records> r
   void encode(ByteOutput out) {
     traces.encode(out);
     out.u64(Double.doubleToLongBits(traceSampleRate));
-    out.varint(records.size());
-    for (Records some : records) {
-      FilterCodec.encode(some.filter(), out);
-      out.u64(Double.doubleToLongBits(some.sampleRate()));
-    }
+    out.list(
+        records,
+        some -> {
+          FilterCodec.encode(some.filter(), out);
+          out.u64(Double.doubleToLongBits(some.sampleRate()));
+        });
   }
 
   static Selection decode(ByteInput in) {
     TraceSet traces = TraceSet.decode(in);
     double traceSampleRate = Double.longBitsToDouble(in.u64());
-    List<Records> records = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
-      records.add(new Records(FilterCodec.decode(in), Double.longBitsToDouble(in.u64())));
-    }
+    List<Records> records =
+        in.list(() -> new Records(FilterCodec.decode(in), Double.longBitsToDouble(in.u64())));
     return new Selection(traces, traceSampleRate, records);
   }
 }

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -81,11 +80,12 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
     ByteOutput out = new ByteOutput(64 + notes.length);
     out.u32(MAGIC);
     out.u32(VERSION);
-    out.varint(ends.positions().size());
-    for (LogPosition end : ends.positions()) {
-      out.varint(end.partition());
-      out.varint(end.offset());
-    }
+    out.list(
+        ends.positions(),
+        end -> {
+          out.varint(end.partition());
+          out.varint(end.offset());
+        });
     lanes.encode(out);
     out.byteString(notes);
     out.u32(Checksum.of(out.array(), 0, out.length()));
@@ -118,10 +118,7 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
     ByteInput in = new ByteInput(content, HEADER_LENGTH, end - HEADER_LENGTH);
     UnknownVersionException.check(file, new ByteInput(content, 4).u32(), VERSION);
     try {
-      List<LogPosition> ends = new ArrayList<>();
-      for (int remaining = in.count(); remaining > 0; remaining--) {
-        ends.add(new LogPosition(in.size(), in.varint()));
-      }
+      List<LogPosition> ends = in.list(() -> new LogPosition(in.size(), in.varint()));
       LaneRouting lanes = LaneRouting.decode(in);
       return Optional.of(new StoreManifest(new LogEnds(ends), lanes, in.byteString()));
     } catch (CorruptBytesException | IllegalArgumentException e) {

@@ -11,10 +11,8 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.thinning.Thinning;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -119,27 +117,20 @@ record TenantLedger(
 
   void encode(ByteOutput out) {
     out.varint(extensionNanos);
-    encode(thinningAgesNanos, out, out::varint);
-    encode(
+    out.list(thinningAgesNanos, out::varint);
+    out.list(
         decidedAges.asMapOfRanges().entrySet(),
-        out,
         decided -> {
           encode(decided.getKey(), out);
           out.varint(decided.getValue());
         });
-    encode(incoming, out, out::varint);
-    encode(
+    out.list(incoming, out::varint);
+    out.list(
         pending,
-        out,
         decision -> {
-          encode(decision.parts, out, out::varint);
-          encode(decision.endOffsets.asRanges(), out, offsets -> encode(offsets, out));
+          out.list(decision.parts, out::varint);
+          out.list(decision.endOffsets.asRanges(), offsets -> encode(offsets, out));
         });
-  }
-
-  private static <T> void encode(Collection<T> items, ByteOutput out, Consumer<T> encoder) {
-    out.varint(items.size());
-    items.forEach(encoder);
   }
 
   private static void encode(Range<Long> offsets, ByteOutput out) {
