@@ -82,7 +82,7 @@ public final class OtlpReceiver implements AutoCloseable {
             log,
             new RequestLimits(requestBytesMax, config.requestTimeout()),
             new InFlightBytes(
-                config.maxInFlightBytes(), ProcessBudget.MEMORY.part(budget.exportBytes())),
+                config.maxInFlightBytes(), ProcessBudget.MEMORY.priorityPart(budget.exportBytes())),
             safeguards.policy(),
             listener,
             clock);

@@ -35,6 +35,7 @@ public final class MemoryBudget {
   private enum Kind {
     PLAIN,
     SHARED,
+    PRIORITY,
     CHARGING
   }
 
@@ -71,6 +72,14 @@ public final class MemoryBudget {
   /** Creates a child budget of which no part can take all that is free. */
   public MemoryBudget sharedPart(long limitBytes) {
     return new MemoryBudget(limitBytes, this, Kind.SHARED);
+  }
+
+  /**
+   * Creates a child budget that may take all that is free. This is for short work that its client
+   * repeats until it fits, and that would otherwise never fit beside a little state.
+   */
+  public MemoryBudget priorityPart(long limitBytes) {
+    return new MemoryBudget(limitBytes, this, Kind.PRIORITY);
   }
 
   /**
@@ -197,7 +206,7 @@ public final class MemoryBudget {
 
   /** The largest x for which {@code used + x <= HELD_PER_FREE * (free - x)}. */
   private long fairBytes() {
-    return sharedRoot == null || kind == Kind.SHARED
+    return sharedRoot == null || kind == Kind.SHARED || kind == Kind.PRIORITY
         ? Long.MAX_VALUE
         : (HELD_PER_FREE * sharedRoot.unusedBytes(false) - used.get()) / (HELD_PER_FREE + 1);
   }

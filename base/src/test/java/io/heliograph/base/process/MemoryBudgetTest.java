@@ -26,6 +26,15 @@ final class MemoryBudgetTest {
   }
 
   @Test
+  void priorityPart_getsAllThatIsFree_andKeepsItsGuarantee() {
+    process.charge("series", 100);
+
+    assertThat(process.priorityPart(1000).tryReserve("exports", 201)).isFalse();
+    assertThat(process.priorityPart(1000).tryReserve("exports", 200)).isTrue();
+    assertThat(process.priorityPart(1000).freeBytes()).isEqualTo(2);
+  }
+
+  @Test
   void tryReserve_aboveTheLimitOfAParent_reservesNothing() {
     MemoryBudget part = process.part(10).part(100);
 
