@@ -7,10 +7,10 @@ import form from "../alerts/ruleDialog.module.css";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { useSettled } from "../controls/useSettled";
-import { formatCount, formatWall } from "../time/format";
+import { formatWall } from "../time/format";
 import { HistoryChart } from "./HistoryChart";
-import { budgetText, percentText } from "./sloText";
 import css from "./slos.module.css";
+import { useSloFigures } from "./useSloFigures";
 
 interface SloPreviewProps {
   readonly slo: SloJson;
@@ -47,7 +47,11 @@ export function SloPreview({ slo, missing }: SloPreviewProps) {
         )}
       </div>
       <div className={css.outcome} role="status">
-        {hasEvents && <p>{outcomeText(report)}</p>}
+        {hasEvents && (
+          <BasedOn results={[report]}>
+            <Outcome report={report} />
+          </BasedOn>
+        )}
         {[...(report?.status.notices ?? []), ...(report?.statistics.warnings ?? [])].map((one) => (
           <p key={one} className="warnText">
             {plainText(one)}
@@ -58,17 +62,19 @@ export function SloPreview({ slo, missing }: SloPreviewProps) {
   );
 }
 
-function outcomeText({ status, firings: { length } }: SloReport): string {
-  const alerts =
-    length === 0 ? (
-      <IfComplete>No alert would have fired.</IfComplete>
-    ) : (
-      `${length} alert${length === 1 ? "" : "s"} would have fired.`
-    );
+function Outcome({ report: { status, firings } }: { readonly report: SloReport }) {
+  const { actualText, budgetText, formatCount } = useSloFigures();
   return (
-    (status.isUncertain ? "These figures are uncertain. " : "") +
-    `${percentText(status.sliPercent)} of ${formatCount(status.totalCount)} events since ` +
-    `${formatWall(status.firstEvent)} were good, which leaves ` +
-    `${budgetText(status.budgetRemaining)} of the error budget. ${alerts}`
+    <p>
+      {status.isUncertain && "These figures are uncertain. "}
+      {actualText(status.sliPercent)} of {formatCount(status.totalCount)} events since{" "}
+      {formatWall(status.firstEvent)} were good, which leaves {budgetText(status.budgetRemaining)}{" "}
+      of the error budget.{" "}
+      {firings.length === 0 ? (
+        <IfComplete>No alert would have fired.</IfComplete>
+      ) : (
+        `${firings.length} alert${firings.length === 1 ? "" : "s"} would have fired.`
+      )}
+    </p>
   );
 }
