@@ -29,7 +29,6 @@ final class ShadowScores {
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
   private static final double WEEK_SECONDS = Duration.ofDays(7).toSeconds();
 
-  /** The label that names the service of a rule's alert. */
   private final Incidents incidents;
 
   ShadowScores(Incidents incidents) {

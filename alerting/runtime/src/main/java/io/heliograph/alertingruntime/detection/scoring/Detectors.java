@@ -47,11 +47,12 @@ public final class Detectors {
     model = next;
   }
 
+  private List<Detector> all() {
+    return shadow == null ? List.of(active) : List.of(active, shadow.detector());
+  }
+
   void decide(Decision decision) {
-    active.decide(decision);
-    if (shadow != null) {
-      shadow.decide(decision);
-    }
+    all().forEach(one -> one.decide(decision));
   }
 
   /**
@@ -60,10 +61,7 @@ public final class Detectors {
    */
   void forgetDeleted(long unixSeconds, StoredSteps steps, MemoryBudget memory) {
     UnaryOperator<Set<String>> deleted = idle -> steps.withoutSeries(idle, unixSeconds, memory);
-    active.forgetErrorPatterns(deleted);
-    if (shadow != null) {
-      shadow.forgetErrorPatterns(deleted);
-    }
+    all().forEach(one -> one.forgetErrorPatterns(deleted));
   }
 
   void rename(Map<String, String> services) {
@@ -73,31 +71,28 @@ public final class Detectors {
 
   /** Limits the baselines of both. The shadow gets at most half. */
   void limitMemory(long bytes) {
-    active.limitMemory(shadow == null ? bytes : bytes - shadow.sizeBytes());
+    active.limitMemory(shadow == null ? bytes : bytes - shadow.detector().sizeBytes());
     if (shadow != null) {
-      shadow.limitMemory(bytes / 2);
+      shadow.detector().limitMemory(bytes / 2);
     }
   }
 
   long sizeBytes() {
-    return active.sizeBytes() + (shadow == null ? 0 : shadow.sizeBytes());
+    return all().stream().mapToLong(Detector::sizeBytes).sum();
   }
 
   /** Replaces a service's models with those of another detector. */
   void retrain(String service, Detector learned) {
-    active.retrain(service, learned);
-    if (shadow != null) {
-      shadow.retrain(service, learned);
-    }
+    all().forEach(one -> one.retrain(service, learned));
   }
 
   /** Scores a step with both detectors, and returns the active detector's changed incidents. */
   List<Incident> step(Step step, CalendarHistory calendars, Predicate<String> isForgotten) {
-    active.forget(isForgotten);
-    active.use(calendars);
+    for (Detector one : all()) {
+      one.forget(isForgotten);
+      one.use(calendars);
+    }
     if (shadow != null) {
-      shadow.forget(isForgotten);
-      shadow.use(calendars);
       shadow.step(step, model.unixSeconds());
     }
     return active.step(step);

@@ -2,20 +2,15 @@ package io.heliograph.alertingruntime.detection.scoring;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
-import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.Step;
-import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.detector.Detector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * A candidate in shadow mode: it scores the same steps as the active model, but sends no
@@ -47,20 +42,8 @@ public final class Shadow {
     return new Shadow(Detector.decode(settings, active.encode()), new LinkedHashMap<>());
   }
 
-  void use(CalendarHistory calendars) {
-    detector.use(calendars);
-  }
-
-  void limitMemory(long bytes) {
-    detector.limitMemory(bytes);
-  }
-
-  long sizeBytes() {
-    return detector.sizeBytes();
-  }
-
-  void forget(Predicate<String> services) {
-    detector.forget(services);
+  Detector detector() {
+    return detector;
   }
 
   Shadow renamed(Map<String, String> services) {
@@ -75,18 +58,6 @@ public final class Shadow {
             found.startUnixSeconds,
             found.closedUnixSeconds));
     return new Shadow(detector.renamed(services), renamed);
-  }
-
-  void forgetErrorPatterns(UnaryOperator<Set<String>> deleted) {
-    detector.forgetErrorPatterns(deleted);
-  }
-
-  void decide(Decision decision) {
-    detector.decide(decision);
-  }
-
-  void retrain(String service, Detector learned) {
-    detector.retrain(service, learned);
   }
 
   /**
