@@ -200,16 +200,21 @@ class SmallVolumeIT {
     }
   }
 
-  /** These spans compress well, but their digests alone would take 59 MB in the trace store. */
+  /** These spans compress well, but their digests alone would take 65 MB in two stores. */
   @Test
   void digestsOfSmallSpans_stayWithinTheVolume() throws Exception {
     try (SmallVolume _ = SmallVolume.mount(disk, VOLUME_MEBIBYTES);
-        HeliographServer server = start(Map.of());
+        HeliographServer server = RunningServer.start(disk.resolve("data"), Map.of());
         ServerClient client = ServerClient.of(server)) {
-      repeat(500, () -> sendSmallSpans(client));
+      repeat(300, () -> sendSmallSpans(client));
 
-      assertThat(call(client, "TraceService/ListServices", "{%s}".formatted(range(time - 9))))
-          .contains("\"spanCount\":\"10\"");
+      // Indexing has the lowest priority, so a busy machine needs several strong reads.
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() ->
+              assertThat(
+                      call(client, "TraceService/ListServices", "{%s}".formatted(range(time - 9))))
+                  .contains("\"spanCount\":\"10\""));
     }
   }
 
