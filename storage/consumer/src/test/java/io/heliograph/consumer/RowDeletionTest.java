@@ -81,7 +81,7 @@ class RowDeletionTest {
   }
 
   @Test
-  void retryFilter_keepsADeletedRequestOut() {
+  void retryFilter_acceptsADeletedRequestAgain() {
     IngestFrame request =
         new IngestFrame(Signal.LOGS, "shop", 1, IngestFrame.OTLP_PROTOBUF, new byte[0], 0, 0)
             .withRequestId(new UUID(5, 6));
@@ -91,6 +91,6 @@ class RowDeletionTest {
 
     var _ = retries.filter(frame(DELETION.toPayload()), new LogPosition(0, 2));
 
-    assertThat(retries.filter(request, new LogPosition(0, 3))).isNull();
+    assertThat(retries.filter(request, new LogPosition(0, 3))).isNotNull();
   }
 }

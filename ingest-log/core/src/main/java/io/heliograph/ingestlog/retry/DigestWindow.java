@@ -6,6 +6,8 @@ import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The digests of one signal's recent requests or items. The newest are in memory, and the others in
@@ -35,6 +37,9 @@ final class DigestWindow {
 
   private final List<Spilled> files = new ArrayList<>();
 
+  /** For each tenant, a number that its last deletion mixes into its later digests. */
+  private final Map<String, Long> salts = new TreeMap<>();
+
   /** The digests of requests received up to {@link #GENERATION_NANOS} after the start. */
   private record Generation(long startUnixNanos, DigestSet digests) {}
 
@@ -50,10 +55,8 @@ final class DigestWindow {
     for (int remaining = in.size("generation count", GENERATIONS_MAX); remaining > 0; remaining--) {
       window.generations.add(new Generation(in.u64(), DigestSet.decode(in)));
     }
-    // The format has a list of tenants, which is written empty.
     for (int remaining = in.count(); remaining > 0; remaining--) {
-      var _ = in.string();
-      var _ = in.varint();
+      window.salts.put(in.string(), in.varint());
     }
     return window;
   }
@@ -64,7 +67,11 @@ final class DigestWindow {
       out.u64(generation.startUnixNanos());
       generation.digests().encode(out);
     }
-    out.varint(0);
+    out.varint(salts.size());
+    salts.forEach((tenant, salt) -> {
+      out.string(tenant);
+      out.varint(salt);
+    });
   }
 
   void decodeFiles(ByteInput in, int count) {
@@ -100,6 +107,11 @@ final class DigestWindow {
   long sizeBytes() {
     return generations.stream().mapToLong(each -> each.digests().sizeBytes()).sum()
         + (long) size() * DigestSet.ENCODED_DIGEST_BYTES;
+  }
+
+  /** The number that callers xor into the hashes of a tenant. */
+  long salt(String tenant) {
+    return salts.getOrDefault(tenant, 0L);
   }
 
   /** Adds a digest, and returns false if the window already has it. */
@@ -189,5 +201,10 @@ final class DigestWindow {
 
   private static boolean isExpired(long ageNanos, long ageNanosMax) {
     return ageNanos > ageNanosMax || ageNanos < -FUTURE_NANOS_MAX;
+  }
+
+  /** Makes all of a tenant's digests new again, so that deleted data can be sent again. */
+  void invalidate(String tenant) {
+    salts.merge(tenant, 1L, Long::sum);
   }
 }

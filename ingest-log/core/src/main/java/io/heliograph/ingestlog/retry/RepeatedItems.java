@@ -23,12 +23,14 @@ final class RepeatedItems implements ItemDigests.Sink {
 
   private final BitSet found = new BitSet(0);
   private final DigestWindow window;
+  private final long salt;
   private final long receivedUnixNanos;
   private int itemCount;
 
   /** Adds a request's digests to a window. */
   RepeatedItems(IngestFrame request, DigestWindow window) {
     this.window = window;
+    salt = window.salt(request.tenant());
     receivedUnixNanos = request.receivedUnixNanos();
     try {
       itemCount = new ItemDigests().read(request, this);
@@ -51,7 +53,7 @@ final class RepeatedItems implements ItemDigests.Sink {
 
   @Override
   public void digest(int item, long hash, int tag) {
-    hashes[length] = hash;
+    hashes[length] = hash ^ salt;
     tags[length] = tag;
     places[length++] = item;
     if (length == BATCH_ITEMS) {

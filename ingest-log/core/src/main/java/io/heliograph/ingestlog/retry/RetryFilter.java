@@ -11,6 +11,7 @@ import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
@@ -31,8 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the requests, spans and log records that a store has already received from its frames.
- * The decisions depend only on the log, so all stores and replicas agree on them. A deletion keeps
- * the digests, or a retry would bring its items back, and count the other items twice.
+ * The decisions depend only on the log, so all stores and replicas agree on them.
  *
  * <p>Confined to the consumer's thread, except for the methods marked thread-safe.
  */
@@ -124,9 +124,7 @@ public final class RetryFilter implements AutoCloseable {
     boolean isReplayed = isDecided(position);
     if (!isReplayed) {
       decidedEnds.put(position.partition(), position.offset() + 1);
-      if (frame.kind() == FrameKind.TIME) {
-        expire(frame, position);
-      }
+      maintain(frame, position);
     }
     if (!frame.kind().isExport() || frame.requestId() == null) {
       return frame;
@@ -167,10 +165,10 @@ public final class RetryFilter implements AutoCloseable {
     if (digest == null) {
       return;
     }
-    int tag = (int) digest.getLeastSignificantBits();
+    DigestWindow window = window(requests, request);
+    long hash = digest.getMostSignificantBits() ^ window.salt(request.tenant());
     boolean isNew =
-        window(requests, request)
-            .add(digest.getMostSignificantBits(), tag, request.receivedUnixNanos());
+        window.add(hash, (int) digest.getLeastSignificantBits(), request.receivedUnixNanos());
     if (isNew && ItemDigests.mayBeIn(request)) {
       RepeatedItems repeated = new RepeatedItems(request, window(items, request));
       isNew = !repeated.areAll();
@@ -188,10 +186,38 @@ public final class RetryFilter implements AutoCloseable {
     return byKind.computeIfAbsent(request.kind(), _ -> new DigestWindow(directory));
   }
 
-  /** Every store reads the time frames, so all expire the same digests at the same position. */
-  private void expire(IngestFrame time, LogPosition position) {
-    allWindows().forEach(window -> window.expire(time.receivedUnixNanos(), position.offset() + 1));
-    windows.forEach(byKind -> byKind.values().removeIf(DigestWindow::isEmpty));
+  /** Only frames that every store of a signal reads may change that signal's window. */
+  private void maintain(IngestFrame frame, LogPosition position) {
+    if (frame.kind() == FrameKind.TIME) {
+      for (Map<FrameKind, DigestWindow> byKind : windows) {
+        byKind
+            .values()
+            .forEach(window -> window.expire(frame.receivedUnixNanos(), position.offset() + 1));
+        byKind.values().removeIf(DigestWindow::isEmpty);
+      }
+    } else if (frame.kind() == FrameKind.DELETION) {
+      invalidate(frame);
+    }
+  }
+
+  /**
+   * Only the signal matters, and not whether the selection is valid or matches a row. A newer
+   * replica may understand a filter that this one cannot decode, and both must keep the same
+   * requests. A needless invalidation can only count a retry twice, while a missing one would drop
+   * data that a user sends again.
+   */
+  private void invalidate(IngestFrame deletion) {
+    try {
+      FrameKind kind = FrameKind.of(DeletionPayload.of(deletion).signal());
+      for (Map<FrameKind, DigestWindow> byKind : windows) {
+        DigestWindow window = byKind.get(kind);
+        if (window != null) {
+          window.invalidate(deletion.tenant());
+        }
+      }
+    } catch (CorruptBytesException e) {
+      // The store reports the malformed deletion, and deletes nothing.
+    }
   }
 
   /** Resets the state if the window has digests of missing frames, whose retries must be stored. */

@@ -113,11 +113,11 @@ class RepeatedItemsTest {
   }
 
   @Test
-  void endOfThePeriod_makesSpansNewAgain_butADeletionDoesNot() {
+  void deletion_andTheEndOfThePeriod_makeSpansNewAgain() {
     apply(spans("a", "b"));
     byte[] deletion = DeletionPayload.begin(Signal.TRACES).toByteArray();
     apply(new IngestFrame(FrameKind.DELETION, "t", 1, 1, deletion, 0, deletion.length, null));
-    assertThat(apply(spans("b", "c", "a"))).containsExactly("c");
+    assertThat(apply(spans("b", "a"))).containsExactly("b", "a");
 
     apply(TimeFrames.frame(Instant.EPOCH.plus(DigestWindow.PERIOD)));
     assertThat(apply(spans("a"))).isEmpty();

@@ -122,19 +122,26 @@ class RetryFilterTest {
   }
 
   @Test
-  void retry_afterADeletion_isRemoved() {
+  void deletion_letsItsTenantSendItsSignalAgain_once() {
+    List<IngestFrame> unaffected =
+        List.of(request(Signal.TRACES, "other", "a"), request(Signal.LOGS, "t", "a"));
+    unaffected.forEach(this::apply);
     apply(request("a"));
 
     apply(deletion());
     filter.restore(filter.encode());
 
+    assertThat(apply(request("a"))).containsExactly("a");
     assertThat(apply(request("a"))).isEmpty();
+    assertThat(unaffected).allMatch(frame -> apply(frame).isEmpty());
   }
 
   @Test
-  void state_withAListOfTenants_keepsItsDigests() {
-    String window = "0101" + "01010000000000000001" + "69435a3c8eae1f533043d0c1";
-    filter.restore(HexFormat.of().parseHex("01" + "00" + "00" + window + "01017501"));
+  void deletion_withoutAKnownSignal_keepsTheDigests() {
+    apply(request("a"));
+
+    apply(deletion(new byte[0]));
+    apply(deletion(new byte[] {9}));
 
     assertThat(apply(request("a"))).isEmpty();
   }
@@ -156,8 +163,8 @@ class RetryFilterTest {
                 + "0101"
                 + "01010000000000000001"
                 + "69435a3c8eae1f533043d0c1"
-                + "00"
-                + "01010000"
+                + "01017401"
+                + "01010001017401"
                 + "00"
                 + "0000");
   }
@@ -194,7 +201,10 @@ class RetryFilterTest {
 
   /** Its selection is empty, which no store can decode. */
   private IngestFrame deletion() {
-    byte[] payload = DeletionPayload.begin(Signal.TRACES).toByteArray();
+    return deletion(DeletionPayload.begin(Signal.TRACES).toByteArray());
+  }
+
+  private IngestFrame deletion(byte[] payload) {
     return new IngestFrame(FrameKind.DELETION, "t", unixNanos, 1, payload, 0, payload.length, null);
   }
 

@@ -122,6 +122,7 @@ final class JobOperations {
                   includesTraffic() ? "service" : "name",
                   text());
       world.model.jobDeletions.putIfAbsent(job, Removal.of(now, Client.warnings(response)));
+      world.model.deduplicatedSince = world.now();
     }
   }
 }

@@ -119,6 +119,7 @@ final class RemovalOperations {
             Delete.preview(world.client(item.tenant()), item.batch);
             if (!item.tenant().equals(world.tenant)) {
               var _ = Delete.delete(world.client(world.tenant), item.batch);
+              world.model.deduplicatedSince = world.now();
             }
           });
     }
