@@ -72,15 +72,29 @@ public final class SeriesRequest {
     }
   }
 
+  /** The reason why remote write would reject labels; empty if they are valid. */
+  public static Optional<String> defect(Map<String, String> labels) {
+    try {
+      fill(new LabelSet(), labels);
+      return Optional.empty();
+    } catch (DefectException e) {
+      return Optional.of(e.defect().description());
+    }
+  }
+
+  private static void fill(LabelSet series, Map<String, String> labels) throws DefectException {
+    series.clear();
+    for (Map.Entry<String, String> entry : labels.entrySet()) {
+      PushLabel label = series.add();
+      label.name().wrapUtf8(entry.getKey());
+      label.value().wrapUtf8(entry.getValue());
+    }
+    series.complete();
+  }
+
   private SampleTime begin(SortedMap<String, String> labels, long unixMillis) {
     try {
-      series.clear();
-      for (Map.Entry<String, String> entry : labels.entrySet()) {
-        PushLabel label = series.add();
-        label.name().wrapUtf8(entry.getKey());
-        label.value().wrapUtf8(entry.getValue());
-      }
-      series.complete();
+      fill(series, labels);
       SampleTime time = SampleTime.ofMillis(unixMillis, 0);
       writer.begin(series, MetricMetadata.UNKNOWN);
       return time;

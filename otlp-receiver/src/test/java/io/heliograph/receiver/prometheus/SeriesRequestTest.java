@@ -44,6 +44,13 @@ final class SeriesRequestTest {
     assertThat(point(resources.get(2)).getFlags()).isEqualTo(1);
   }
 
+  @Test
+  void defect_namesLabelsThatAreTooLong() {
+    assertThat(SeriesRequest.defect(labels("a", "note", "x"))).isEmpty();
+    assertThat(SeriesRequest.defect(labels("a", "note", "x".repeat(1 << 20))))
+        .contains("labels exceed 1 MiB or 65536 entries");
+  }
+
   private static NumberDataPoint point(ResourceMetrics resource) {
     return resource.getScopeMetrics(0).getMetrics(0).getGauge().getDataPoints(0);
   }

@@ -67,8 +67,8 @@ final class ExtremeItems {
         for (var group : points.getResourceMetricsList()) {
           group.getScopeMetricsList().stream()
               .flatMap(scope -> scope.getMetricsList().stream())
-              // An alert has the labels of its series, and therefore the number of a request.
-              .filter(metric -> !metric.getName().matches("ALERTS.*|heliograph_alert_.*"))
+              // A rule's result has the labels of its series, and so the number of a request.
+              .filter(metric -> !metric.getName().matches("copy|ALERTS.*|heliograph_alert_.*"))
               .forEach(metric -> add(group.getResource(), points(metric)));
         }
       }

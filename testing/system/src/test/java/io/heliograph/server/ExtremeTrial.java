@@ -86,6 +86,9 @@ final class ExtremeTrial implements AutoCloseable {
           "self-telemetry", "true",
           "query.strong-read-timeout", "5s");
 
+  private static final String RECORDING_RULE =
+      "{'text': 'groups: [{name: g, interval: 10s, rules: [{record: copy, expr: zebra_depth}]}]'}";
+
   private record Read(String tenant, Question question) {}
 
   private final List<Shape> shapes;
@@ -144,6 +147,7 @@ final class ExtremeTrial implements AutoCloseable {
       for (String tenant : TENANTS) {
         try (ServerClient own = server.client(tenant)) {
           SmallTenant.saveRule(own, "zebra_depth > 0", Duration.ofSeconds(10));
+          SmallTenant.save(own, "rule-file", RECORDING_RULE);
         }
         for (Question tail : ExtremeReads.all(Kind.TAIL)) {
           for (int i = 0; i < STALLED_TAILS; i++) {

@@ -52,7 +52,7 @@ final class SmallTenant implements AutoCloseable {
     save(client, "alert-rule", rule);
   }
 
-  private static void save(ServerClient client, String kind, String json)
+  static void save(ServerClient client, String kind, String json)
       throws IOException, InterruptedException {
     String request =
         "{\"key\": {\"kind\": \"%s\", \"name\": \"probe\"}, \"json\": \"%s\"}"

@@ -1,5 +1,7 @@
 package io.heliograph.alerting.evaluation;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import io.heliograph.alerting.query.InstantQueries;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.VectorSample;
@@ -7,14 +9,26 @@ import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.alerting.template.AlertTemplate;
 import io.heliograph.alerting.template.TemplateContext;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.templates.TemplateException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Turns an expression's result series into alerts, expanding their labels and annotations. */
 final class AlertResults {
+
+  /**
+   * The characters of a series' labels, or of one expanded template. An attribute can have
+   * megabytes, but the series and the incident of an alert are limited to 1 MiB.
+   */
+  private static final int LENGTH_MAX = 16_384;
+
+  private static final String TRUNCATED_LABEL = "heliograph_truncated";
 
   private final Rule.Alerting rule;
   private final TemplateContext context;
@@ -53,11 +67,36 @@ final class AlertResults {
   Labels labels(VectorSample sample) {
     Map<String, String> ofRule = expanded(rule.labels(), sample);
     Map<String, String> labels =
-        TeamLabel.inherited(sample.labels(), ofRule.getOrDefault(TeamLabel.NAME, ""));
+        truncated(TeamLabel.inherited(sample.labels(), ofRule.getOrDefault(TeamLabel.NAME, "")));
     labels.remove(Labels.METRIC_NAME);
     labels.putAll(ofRule);
     labels.put(Alert.NAME_LABEL, rule.name());
     return Labels.of(labels);
+  }
+
+  /** Keeps the shortest labels that fit, and a hash of all, so that series stay distinct. */
+  private static Map<String, String> truncated(Map<String, String> labels) {
+    if (labels.entrySet().stream().mapToLong(AlertResults::length).sum() <= LENGTH_MAX) {
+      return labels;
+    }
+    List<Map.Entry<String, String>> all = new ArrayList<>(new TreeMap<>(labels).entrySet());
+    all.sort(Comparator.comparingInt(AlertResults::length));
+    Map<String, String> kept = new TreeMap<>();
+    Hasher hash = Hashing.murmur3_128().newHasher();
+    int room = LENGTH_MAX;
+    for (Map.Entry<String, String> label : all) {
+      hash.putUnencodedChars(label.getKey()).putInt(0).putUnencodedChars(label.getValue());
+      if (room > label.getKey().length()) {
+        kept.put(label.getKey(), ShortText.of(label.getValue(), room - label.getKey().length()));
+        room -= length(label);
+      }
+    }
+    kept.put(TRUNCATED_LABEL, hash.hash().toString());
+    return kept;
+  }
+
+  private static int length(Map.Entry<String, String> label) {
+    return label.getKey().length() + label.getValue().length();
   }
 
   /** A new alert for a series. */
@@ -77,7 +116,7 @@ final class AlertResults {
   /** Returns the error as the value if expansion fails, so that the alert is not lost. */
   private String expanded(AlertTemplate template, VectorSample sample) {
     try {
-      return template.expand(sample, context);
+      return ShortText.of(template.expand(sample, context), LENGTH_MAX);
     } catch (TemplateException e) {
       return "<error expanding template: " + e.getMessage() + ">";
     }

@@ -65,6 +65,25 @@ class GroupEvaluationTest {
   }
 
   @Test
+  void alerts_ofSeriesWithLongLabels_areShortAndDistinct() {
+    String note = "x".repeat(40_000);
+    memory.put("up{job=\"a\",note=\"%s1\"} 1".formatted(note));
+    memory.put("up{job=\"a\",note=\"%s2\"} 1".formatted(note));
+    GroupEvaluation group =
+        group("rules:\n- {alert: A, expr: up, annotations: {summary: '{{ $labels.note }}'}}\n");
+
+    evaluate(group, 0);
+
+    assertThat(group.status().rules().getFirst().alerts())
+        .hasSize(2)
+        .allSatisfy(alert -> {
+          assertThat(alert.labels().get("job")).isEqualTo("a");
+          assertThat(alert.labels().get("note")).hasSizeBetween(16_000, 16_384).endsWith("x…");
+          assertThat(alert.annotations().get("summary")).hasSize(16_385);
+        });
+  }
+
+  @Test
   void rule_seesResultsOfEarlierRulesInTheSameEvaluation() {
     memory.put("up 3 4 stale");
     GroupEvaluation group =

@@ -8,6 +8,7 @@ import io.heliograph.alerting.evaluation.RuleSample;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.base.tenant.TeamDetails;
+import io.heliograph.base.text.ShortText;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
@@ -31,6 +32,8 @@ final class RuleResults implements ResultWriter {
   /** A deleted team's rules end with the next poll of the documents, which is due in a second. */
   private static final long RULES_END_MILLIS = 5_000;
 
+  private static final int SHOWN_LENGTH_MAX = 1_000;
+
   private final IngestLog log;
   private final String tenant;
   private final Teams teams;
@@ -43,13 +46,20 @@ final class RuleResults implements ResultWriter {
     this.clock = clock;
   }
 
-  /** Like Prometheus, rejects a histogram with a negative count, which a subtraction can give. */
+  /**
+   * Like Prometheus, rejects a histogram with a negative count, which a subtraction can give. The
+   * labels of an OTLP series can also exceed the limits of remote write.
+   */
   @Override
   public Optional<String> defect(RuleSample sample) {
-    return sample.value() instanceof VectorSample.Value.HistogramValue(FloatHistogram histogram)
-        ? SeriesRequest.defect(stored(histogram))
-            .map(reason -> "cannot record " + sample.labels() + ": " + reason)
-        : Optional.empty();
+    return SeriesRequest.defect(sample.labels().toMap())
+        .or(() ->
+            sample.value() instanceof VectorSample.Value.HistogramValue(FloatHistogram histogram)
+                ? SeriesRequest.defect(stored(histogram))
+                : Optional.empty())
+        .map(reason ->
+            "cannot record %s: %s"
+                .formatted(ShortText.of(sample.labels().toString(), SHOWN_LENGTH_MAX), reason));
   }
 
   @Override
