@@ -85,8 +85,8 @@ final class LateData {
 
     needsAllData = query.needsAllData();
     // A stalled server skips evaluations. If it goes from 12:00:00 to 12:01:00, a record of
-    // 11:59:55
-    // that arrives between them is in neither window. So the data of skipped ones is late too.
+    // 11:59:55 that arrives between them is in neither window. So the data of skipped ones is late
+    // too.
     long lastDue = Math.max(previous, now - interval);
     long from = Math.min(previous, lastDue - LATENESS_MAX);
     Optional<PastQuery.Change> change = query.change(from - delay(), lastDue - delay());
