@@ -12,11 +12,16 @@ final class DecodedStrings<T> {
   private static final int ENTRY_BYTES = 48;
 
   private final Function<String, T> decoder;
+  private final Runnable onGrowth;
   private final ByteKeys keys = new ByteKeys();
   private final List<T> values = new ArrayList<>();
 
-  DecodedStrings(Function<String, T> decoder) {
+  /**
+   * @param onGrowth reserves memory. One list of attributes can have 65,536 new strings
+   */
+  DecodedStrings(Function<String, T> decoder, Runnable onGrowth) {
     this.decoder = decoder;
+    this.onGrowth = onGrowth;
   }
 
   T of(Slice utf8) {
@@ -27,6 +32,7 @@ final class DecodedStrings<T> {
     }
     keys.add(hash, utf8.array(), utf8.offset(), utf8.length(), 0);
     values.add(decoder.apply(utf8.utf8()));
+    onGrowth.run();
     return values.getLast();
   }
 

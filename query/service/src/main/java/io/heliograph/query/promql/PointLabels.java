@@ -83,8 +83,8 @@ final class PointLabels {
   private final LabelRequest request;
   private final boolean areLabels;
   private final Map<String, int[]> lastListOfLabel = new HashMap<>();
-  private final DecodedStrings<Key> keys = new DecodedStrings<>(Key::new);
-  private final DecodedStrings<String> values = new DecodedStrings<>(text -> text);
+  private final DecodedStrings<Key> keys;
+  private final DecodedStrings<String> values;
   private final WireCursor cursor = new WireCursor();
   private final KeyValueView attribute = new KeyValueView();
   private final List<String> pairs = new ArrayList<>();
@@ -93,8 +93,11 @@ final class PointLabels {
 
   /**
    * @param areLabels whether the keys came from Prometheus, and need no translation
+   * @param onGrowth runs when {@link #sizeBytes} has grown
    */
-  PointLabels(LabelRequest request, boolean areLabels) {
+  PointLabels(LabelRequest request, boolean areLabels, Runnable onGrowth) {
+    this.keys = new DecodedStrings<>(Key::new, onGrowth);
+    this.values = new DecodedStrings<>(text -> text, onGrowth);
     this.request = request;
     this.areLabels = areLabels;
     this.beforeFirst = new Key("");

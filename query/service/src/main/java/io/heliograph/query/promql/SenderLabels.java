@@ -44,14 +44,16 @@ final class SenderLabels {
   private final List<Sender> senders = new ArrayList<>();
   private long sizeBytes;
 
-  SenderLabels(Selection selection, LabelRequest request) {
+  SenderLabels(Selection selection, LabelRequest request, Runnable onGrowth) {
     this.selection = selection;
     this.request = request;
     this.isNeeded =
-        new DecodedStrings<>(key ->
-            ResourceNaming.IDENTIFYING.contains(key)
-                || request.requested().contains(key)
-                || request.requested().contains(AttributeNaming.label(key)));
+        new DecodedStrings<>(
+            key ->
+                ResourceNaming.IDENTIFYING.contains(key)
+                    || request.requested().contains(key)
+                    || request.requested().contains(AttributeNaming.label(key)),
+            onGrowth);
   }
 
   /** The sender of the series at a position. */

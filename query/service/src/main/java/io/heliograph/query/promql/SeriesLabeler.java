@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SeriesLabeler {
 
   private static final int SERIES_PER_CHECK = 1024;
+  private static final int UNRESERVED_BYTES_MAX = 64 << 10;
   private static final int METRIC_BYTES = 512;
   private static final int MAP_ENTRY_BYTES = 40;
 
@@ -34,6 +35,8 @@ final class SeriesLabeler {
   private final SeriesNames irregular = new SeriesNames();
   private final Map<Labels, Labels> shared = new HashMap<>();
   private final LabeledSeries result;
+  private final Reservation reserved;
+  private long reservedBytes;
   private long labelBytes;
 
   /** Decodes each list of attributes once, for the metrics of one origin. */
@@ -42,7 +45,7 @@ final class SeriesLabeler {
     PointLabels.@Nullable Decoded[] byNumber = new PointLabels.Decoded[0];
 
     Attributes(boolean areLabels) {
-      decoder = new PointLabels(request, areLabels);
+      decoder = new PointLabels(request, areLabels, SeriesLabeler.this::reserve);
     }
 
     PointLabels.Decoded of(int position) {
@@ -65,7 +68,9 @@ final class SeriesLabeler {
     }
   }
 
-  private SeriesLabeler(Selection selection, StoreSelector selector, LabelRequest request) {
+  private SeriesLabeler(
+      Selection selection, StoreSelector selector, LabelRequest request, SearchBudget memory) {
+    this.reserved = new Reservation(memory);
     this.selection = selection;
     this.request = request;
     metrics =
@@ -73,7 +78,7 @@ final class SeriesLabeler {
             .mapToObj(number ->
                 selector.match(SeriesParts.metric(selection.part(PartKind.METRIC, number))))
             .toList();
-    senders = new SenderLabels(selection, request);
+    senders = new SenderLabels(selection, request, this::reserve);
     fromPrometheus = new Attributes(true);
     fromOtlp = new Attributes(false);
     int size = selection.size();
@@ -90,7 +95,7 @@ final class SeriesLabeler {
     memory.reserve(
         (long) LabeledSeries.SERIES_BYTES * selection.size()
             + (long) METRIC_BYTES * selection.partCount(PartKind.METRIC));
-    SeriesLabeler labeler = new SeriesLabeler(selection, selector, request);
+    SeriesLabeler labeler = new SeriesLabeler(selection, selector, request, memory);
     List<Attributes> ofMetrics =
         labeler.metrics.stream()
             .map(metric ->
@@ -98,12 +103,11 @@ final class SeriesLabeler {
                     ? labeler.fromPrometheus
                     : labeler.fromOtlp)
             .toList();
-    Reservation reserved = new Reservation(memory);
     for (int from = 0; from < selection.size(); from += SERIES_PER_CHECK) {
       labeler.labelRange(from, Math.min(selection.size(), from + SERIES_PER_CHECK), ofMetrics);
-      reserved.growTo(labeler.labelBytes + labeler.textBytes());
       memory.checkTime();
     }
+    labeler.reserved.growTo(labeler.labelBytes + labeler.textBytes());
     return labeler.result.withTextBytes(labeler.textBytes());
   }
 
@@ -147,6 +151,15 @@ final class SeriesLabeler {
     result.labels()[position] = areAllKept ? labels : shared(labels);
     result.targets()[position] = target;
     result.hashes()[position] = hash;
+    reserve();
+  }
+
+  private void reserve() {
+    long bytes = labelBytes + textBytes();
+    if (bytes > reservedBytes + UNRESERVED_BYTES_MAX) {
+      reserved.growTo(bytes);
+      reservedBytes = bytes;
+    }
   }
 
   private Labels shared(Labels labels) {

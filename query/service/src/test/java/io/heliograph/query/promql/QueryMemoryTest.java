@@ -78,6 +78,18 @@ class QueryMemoryTest {
     }
   }
 
+  /** The keys take 8 MiB, which must not be allocated first and reserved afterwards. */
+  @Test
+  void keysOfOneWideSeries_areReservedWhileTheyAreDecoded() {
+    String[] attributes = IntStream.range(0, 40_000).mapToObj(i -> "k" + i).toArray(String[]::new);
+    stored.send(
+        MetricQueries.attributes("host.name", "first"),
+        MetricQueries.gauge("wide", MetricQueries.point(9, 1, 1, attributes)));
+
+    assertThatThrownBy(() -> evaluate("sum(wide)", budget(2 << 20)))
+        .hasMessageMatching("not enough memory for .*: [\\d.]+ KiB needed.*");
+  }
+
   @Test
   void aggregation_holdsOneLabelSetPerGroup_andIsCachedUntilASeriesIsAdded() {
     SeriesGroups groups = selectByZone();
