@@ -9,7 +9,7 @@ import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.alerting.template.AlertTemplate;
 import io.heliograph.alerting.template.TemplateContext;
-import io.heliograph.base.text.ShortText;
+import io.heliograph.alerting.template.Truncation;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.templates.TemplateException;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ final class AlertResults {
     for (Map.Entry<String, String> label : all) {
       hash.putUnencodedChars(label.getKey()).putInt(0).putUnencodedChars(label.getValue());
       if (room > label.getKey().length()) {
-        kept.put(label.getKey(), ShortText.of(label.getValue(), room - label.getKey().length()));
+        kept.put(label.getKey(), Truncation.of(label.getValue(), room - label.getKey().length()));
         room -= length(label);
       }
     }
@@ -116,7 +116,7 @@ final class AlertResults {
   /** Returns the error as the value if expansion fails, so that the alert is not lost. */
   private String expanded(AlertTemplate template, VectorSample sample) {
     try {
-      return ShortText.of(template.expand(sample, context), LENGTH_MAX);
+      return Truncation.of(template.expand(sample, context), LENGTH_MAX);
     } catch (TemplateException e) {
       return "<error expanding template: " + e.getMessage() + ">";
     }

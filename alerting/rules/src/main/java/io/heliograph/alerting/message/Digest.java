@@ -1,6 +1,7 @@
 package io.heliograph.alerting.message;
 
 import io.heliograph.alerting.evaluation.Alert;
+import io.heliograph.alerting.template.Truncation;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Instant;
@@ -168,12 +169,7 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
   }
 
   private static String text(String text, int lengthMax) {
-    String plain = UNPRINTABLE.matcher(text).replaceAll(" ").strip();
-    if (plain.length() <= lengthMax) {
-      return plain;
-    }
-    int end = lengthMax - (Character.isLowSurrogate(plain.charAt(lengthMax - 1)) ? 2 : 1);
-    return plain.substring(0, end) + "…";
+    return Truncation.of(UNPRINTABLE.matcher(text).replaceAll(" ").strip(), lengthMax);
   }
 
   /** One line of at most 150 characters. */

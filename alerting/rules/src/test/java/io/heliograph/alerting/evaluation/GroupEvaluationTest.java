@@ -79,7 +79,7 @@ class GroupEvaluationTest {
         .allSatisfy(alert -> {
           assertThat(alert.labels().get("job")).isEqualTo("a");
           assertThat(alert.labels().get("note")).hasSizeBetween(16_000, 16_384).endsWith("x…");
-          assertThat(alert.annotations().get("summary")).hasSize(16_385);
+          assertThat(alert.annotations().get("summary")).hasSize(16_384);
         });
   }
 
