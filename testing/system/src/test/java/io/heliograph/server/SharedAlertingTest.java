@@ -199,7 +199,7 @@ class SharedAlertingTest {
     assertThat(alertSamples(second)).isZero();
 
     second.take(1);
-    awaitTaken(RESOLVED);
+    awaitTaken(FIRING, RESOLVED);
     awaitOneClosedIncident(first);
     eventually(() -> assertThat(alertSamples(first)).as("the results of that time").isPositive());
   }
