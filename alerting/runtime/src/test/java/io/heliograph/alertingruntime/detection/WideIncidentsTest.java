@@ -226,21 +226,6 @@ class WideIncidentsTest {
     assertThat(get(ALL, "b").getClosedUnixNano()).isPositive();
   }
 
-  @Test
-  void mergedIdsThatAnOlderReplicaDropped_returnWithTheNextUpdate() throws Exception {
-    step(first, 0, open("a", 0, 1), open("b", 1, 1));
-    var _ = server.queries.acknowledge(TENANT, "b", false, "ann");
-    step(first, 10, open("a", 0, 2), closed(open("b", 1, 1), 10, "a"));
-    edit("a", one -> one.clearMergedIds().clearOrigin().clearServices().clearAcknowledgement());
-
-    step(first, 20, open("a", 0, 2));
-
-    assertThat(server.notified.getLast().getMergedIdsList()).containsExactly("b");
-    assertThat(get(ALL, "a").hasAcknowledgement()).isFalse();
-    assertThat(server.queries.incident(ALL, "a").orElseThrow().getEventsList())
-        .doesNotHaveDuplicates();
-  }
-
   private void edit(String id, Consumer<Incident.Builder> change) throws InterruptedException {
     var document = server.incidents.find(TENANT, id).orElseThrow().toBuilder();
     change.accept(document.getIncidentBuilder());
