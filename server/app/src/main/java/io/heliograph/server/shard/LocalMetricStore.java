@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** This server's own metric store, as that of the only shard. Thread-safe. */
 public final class LocalMetricStore implements SeriesAdmission.Stores {
   /** Small exports come by the thousand per second. The room of each would take 2 % of the CPU. */
-  private static final Duration ROOM_AGE_MAX = Duration.ofMillis(10);
+  private static final Duration ROOM_AGE_MAX = Duration.ofMillis(100);
 
   private final MetricStore store;
   private final Supplier<SeriesRoom> room;
