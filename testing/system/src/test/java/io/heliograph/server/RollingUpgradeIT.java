@@ -62,8 +62,15 @@ class RollingUpgradeIT {
   /** The system property that names the built sources of the previous release. */
   static final String RELEASE = "heliograph.test.upgradeFrom";
 
-  /** RPCs whose results were corrected after that release. They must still be complete. */
-  private static final Set<String> CORRECTED = Set.of();
+  /**
+   * RPCs whose results were corrected after that release. They must still be complete. Explain now
+   * counts the spans of a trace as one observation, and the others use sampling weights.
+   */
+  private static final Set<String> CORRECTED =
+      Set.of(
+          "CorrelationService/Explain",
+          "CorrelationService/FindRootCause",
+          "LatencyService/GetTimeBreakdown");
 
   private static final String RULES =
       """
