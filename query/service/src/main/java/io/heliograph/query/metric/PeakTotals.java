@@ -94,12 +94,14 @@ final class PeakTotals {
     return response.build();
   }
 
-  private synchronized List<QueriedSeries> raise(Key key, List<QueriedSeries> totals) {
+  private List<QueriedSeries> raise(Key key, List<QueriedSeries> totals) {
     Peaks peaks =
         scrapes.asMap().computeIfAbsent(key, _ -> new Peaks(new HashMap<>(), new HashMap<>()));
-    List<QueriedSeries> raised = totals.stream().map(peaks::raise).toList();
-    // Weighs the entry again.
-    scrapes.put(key, peaks);
-    return raised;
+    synchronized (peaks.numbers) {
+      List<QueriedSeries> raised = totals.stream().map(peaks::raise).toList();
+      // Weighs the entry again.
+      scrapes.put(key, peaks);
+      return raised;
+    }
   }
 }
