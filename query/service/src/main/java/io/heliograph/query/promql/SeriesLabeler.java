@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class SeriesLabeler {
 
   private static final int SERIES_PER_CHECK = 1024;
-  private static final int UNRESERVED_BYTES_MAX = 64 << 10;
   private static final int METRIC_BYTES = 512;
   private static final int MAP_ENTRY_BYTES = 40;
 
@@ -36,7 +35,6 @@ final class SeriesLabeler {
   private final Map<Labels, Labels> shared = new HashMap<>();
   private final LabeledSeries result;
   private final Reservation reserved;
-  private long reservedBytes;
   private long labelBytes;
 
   /** Decodes each list of attributes once, for the metrics of one origin. */
@@ -155,11 +153,7 @@ final class SeriesLabeler {
   }
 
   private void reserve() {
-    long bytes = labelBytes + textBytes();
-    if (bytes > reservedBytes + UNRESERVED_BYTES_MAX) {
-      reserved.growTo(bytes);
-      reservedBytes = bytes;
-    }
+    reserved.growRoughlyTo(labelBytes + textBytes());
   }
 
   private Labels shared(Labels labels) {

@@ -6,6 +6,8 @@ package io.heliograph.storage.budget;
  */
 public final class Reservation {
 
+  private static final int UNRESERVED_BYTES_MAX = 64 << 10;
+
   private final SearchBudget budget;
   private long reservedBytes;
 
@@ -22,6 +24,15 @@ public final class Reservation {
     if (sizeBytes > reservedBytes) {
       budget.reserve(sizeBytes - reservedBytes);
       reservedBytes = sizeBytes;
+    }
+  }
+
+  /**
+   * As {@link #growTo}, but leaves up to 64 KiB unreserved, so that a loop can call it per item.
+   */
+  public void growRoughlyTo(long sizeBytes) {
+    if (sizeBytes > reservedBytes + UNRESERVED_BYTES_MAX) {
+      growTo(sizeBytes);
     }
   }
 
