@@ -1,5 +1,11 @@
 package io.heliograph.metricstore.series;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.wire.AnyValueType;
+import io.heliograph.wire.AnyValueView;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.Slice;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -15,6 +21,19 @@ public record OtlpBytes(byte[] array) {
 
   public int length() {
     return array.length;
+  }
+
+  /** The attributes of a series or of a resource, which have them in the same field. */
+  public AttributesView attributes() {
+    return new AttributesView().wrapValues(new Slice().wrap(array, 0, array.length));
+  }
+
+  /** The first of the {@link #attributes} with a key; empty if it is missing or is not a string. */
+  public String attribute(String key) {
+    AttributesView all = attributes();
+    int index = all.indexOf(key.getBytes(UTF_8));
+    AnyValueView value = index < 0 ? null : all.at(index).value();
+    return value != null && value.type() == AnyValueType.STRING ? value.content().utf8() : "";
   }
 
   @Override

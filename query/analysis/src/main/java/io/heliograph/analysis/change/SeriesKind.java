@@ -1,10 +1,7 @@
 package io.heliograph.analysis.change;
 
-import io.heliograph.api.message.KeyValues;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
-import io.heliograph.query.call.StoredOtlp;
-import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.IdentityHashMap;
 
 /**
@@ -30,15 +27,8 @@ record SeriesKind(OtlpBytes metric, OtlpBytes attributes, String service) {
           services.computeIfAbsent(parts.resource(), part -> service(parts.resourceMessage())));
     }
 
-    private static String service(OtlpBytes bytes) {
-      return StoredOtlp.read(
-          Resource.parser(),
-          bytes.array(),
-          resource -> attribute(resource, NAMESPACE) + "/" + attribute(resource, NAME));
-    }
-
-    private static String attribute(Resource resource, String key) {
-      return KeyValues.find(resource.getAttributesList(), key);
+    private static String service(OtlpBytes resource) {
+      return resource.attribute(NAMESPACE) + "/" + resource.attribute(NAME);
     }
   }
 }

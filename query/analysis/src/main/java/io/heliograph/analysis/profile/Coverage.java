@@ -5,18 +5,20 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeRangeSet;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.profilestore.query.ProfiledProcess;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.wire.AnyValueView;
+import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Convention;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -150,21 +152,17 @@ record Coverage(String service, List<Profiled> processes, boolean isByName) {
   /** The strings and integers of a resource, as text. Pyroscope's labels are always text. */
   private static Map<String, String> attributes(byte[] resource) {
     Map<String, String> attributes = new HashMap<>();
-    try {
-      for (var one :
-          io.opentelemetry.proto.trace.v1.ResourceSpans.parseFrom(resource)
-              .getResource()
-              .getAttributesList()) {
-        var value = one.getValue();
-        if (value.hasStringValue() || value.hasIntValue()) {
-          attributes.putIfAbsent(
-              one.getKey(),
-              value.hasIntValue() ? Long.toString(value.getIntValue()) : value.getStringValue());
-        }
+    AttributesView all =
+        new AttributesView()
+            .wrapValues(new OriginEntry().wrap(resource, resource.length).message());
+    for (int i = 0; i < all.size(); i++) {
+      String key = all.at(i).key().utf8();
+      AnyValueView value = all.at(i).value();
+      switch (value.type()) {
+        case STRING -> attributes.putIfAbsent(key, value.content().utf8());
+        case INT -> attributes.putIfAbsent(key, Long.toString(value.intValue()));
+        default -> {}
       }
-    } catch (InvalidProtocolBufferException e) {
-      // A stored string need not be valid UTF-8. Such a resource has no known names.
-      return attributes;
     }
     return attributes;
   }

@@ -19,7 +19,6 @@ import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.ByteText;
-import io.heliograph.wire.Slice;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -38,7 +37,7 @@ final class DeletionExamples {
     return row ->
         example(
             page.orderTimes().at(row),
-            service(SeriesParts.resource(origins.resource(page.resourceRow(row)))),
+            SeriesParts.resource(origins.resource(page.resourceRow(row))).attribute("service.name"),
             text(page.body(row)));
   }
 
@@ -59,17 +58,14 @@ final class DeletionExamples {
 
   static DeletionExample of(Series series, long unixNanos) {
     String labels =
-        text(attributes(series.attributes())) + " of " + text(attributes(series.resource()));
-    return example(unixNanos, service(series.resource()), series.metric().name() + labels);
-  }
-
-  private static String service(OtlpBytes resource) {
-    return values(resource).getOrDefault("service.name", "");
+        text(series.attributes().attributes()) + " of " + text(series.resource().attributes());
+    return example(
+        unixNanos, series.resource().attribute("service.name"), series.metric().name() + labels);
   }
 
   /** The attributes of a series or of a resource, by key. */
   static Map<String, String> values(OtlpBytes message) {
-    AttributesView all = attributes(message);
+    AttributesView all = message.attributes();
     Map<String, String> values = new HashMap<>();
     for (int i = 0; i < all.size(); i++) {
       values.putIfAbsent(all.at(i).key().utf8(), text(all.at(i).value()));
@@ -79,11 +75,6 @@ final class DeletionExamples {
 
   static String text(Bytes anyValue) {
     return text(new AnyValueView().wrap(anyValue.unsafeArray(), 0, anyValue.length()));
-  }
-
-  /** A Resource has its attributes in the same field as a KeyValueList. */
-  private static AttributesView attributes(OtlpBytes message) {
-    return new AttributesView().wrapValues(new Slice().wrap(message.array(), 0, message.length()));
   }
 
   private static DeletionExample example(long unixNanos, String service, String text) {

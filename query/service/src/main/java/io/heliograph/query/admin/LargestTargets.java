@@ -3,24 +3,20 @@ package io.heliograph.query.admin;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.api.v1.TargetSize;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.SeriesUsage;
+import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
-import io.opentelemetry.proto.common.v1.KeyValue;
-import io.opentelemetry.proto.resource.v1.Resource;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Finds the targets with the most series on this shard. All series of a target are in one shard, so
@@ -64,7 +60,7 @@ final class LargestTargets {
               new Filter.Not(SpanSeriesFilter.GENERATED),
               newestUnixNanos - RANGE.toNanos(),
               Long.MAX_VALUE,
-              resource -> name(resource.array()),
+              LargestTargets::name,
               budget);
       return usage.services().entrySet().stream()
           .map(target ->
@@ -83,19 +79,9 @@ final class LargestTargets {
     }
   }
 
-  private static String name(byte[] resource) {
-    Map<String, String> attributes = new HashMap<>();
-    try {
-      for (KeyValue attribute : Resource.parseFrom(resource).getAttributesList()) {
-        attributes.put(attribute.getKey(), attribute.getValue().getStringValue());
-      }
-    } catch (InvalidProtocolBufferException e) {
-      // For example invalid UTF-8, which the stores accept.
-      return "";
-    }
-    String namespace = attributes.getOrDefault("service.namespace", "");
-    String job =
-        (namespace.isEmpty() ? "" : namespace + "/") + attributes.getOrDefault("service.name", "");
-    return (job + " " + attributes.getOrDefault("service.instance.id", "")).strip();
+  private static String name(OtlpBytes resource) {
+    String namespace = resource.attribute("service.namespace");
+    String job = (namespace.isEmpty() ? "" : namespace + "/") + resource.attribute("service.name");
+    return (job + " " + resource.attribute("service.instance.id")).strip();
   }
 }

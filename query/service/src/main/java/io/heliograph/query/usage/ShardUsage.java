@@ -131,7 +131,12 @@ public final class ShardUsage {
     SeriesUsage metrics =
         shard
             .metrics()
-            .usage(all, range.startUnixNanos(), range.endUnixNanos(), StoredUsage::service, budget);
+            .usage(
+                all,
+                range.startUnixNanos(),
+                range.endUnixNanos(),
+                resource -> resource.attribute("service.name"),
+                budget);
     return ParallelParts.both(
         budget,
         () -> pages(shard, call, range, signal -> signal == Signal.TRACES),

@@ -1,8 +1,6 @@
 package io.heliograph.query.usage;
 
 import com.google.common.collect.Comparators;
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.heliograph.api.message.KeyValues;
 import io.heliograph.api.v1.AttributeUsage;
 import io.heliograph.api.v1.GetUsageResponse;
 import io.heliograph.api.v1.MetricUsage;
@@ -13,11 +11,9 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.metricstore.SeriesUsage;
-import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.query.filter.AttributeKeyMessages;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.tracestore.catalogue.OperationSeries;
-import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,17 +51,6 @@ final class StoredUsage {
    */
   StoredUsage(int limit) {
     this.limit = limit;
-  }
-
-  /** The service of an OTLP Resource, named the same way as for spans. */
-  static String service(OtlpBytes resource) {
-    try {
-      return KeyValues.find(
-          Resource.parseFrom(resource.array()).getAttributesList(), "service.name");
-    } catch (InvalidProtocolBufferException e) {
-      // For example invalid UTF-8, which the stores accept.
-      return "";
-    }
   }
 
   void addTraces(PageUsage usage, List<OperationSeries> rollups) {
