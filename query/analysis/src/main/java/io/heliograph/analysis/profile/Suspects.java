@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -19,6 +20,9 @@ import java.util.stream.IntStream;
  * dilute the increase. The deepest function with nearly the best score is {@code Math.exp}. That is
  * library code, so its caller {@code stressLoss} is named. Those stacks are then removed from both
  * sides, which clears the callers, and the search is repeated.
+ *
+ * <p>A helper also gets slower if one caller uses it more often. If {@code value} takes 19 times as
+ * long below {@code stressLoss}, but no longer below its other callers, {@code stressLoss} changed.
  */
 final class Suspects {
   /**
@@ -113,6 +117,11 @@ final class Suspects {
     return ChangeTest.RUN_VARIANCE + ratios.relativeVariance / 2;
   }
 
+  /** The variance of a ratio that is measured on two amounts. */
+  private static double variance(Amount value, Amount earlier) {
+    return ChangeTest.RUN_VARIANCE + (value.relativeVariance() + earlier.relativeVariance()) / 2;
+  }
+
   private double[] remaining(double[] ofNodes) {
     return IntStream.range(0, ofNodes.length)
         .mapToDouble(node -> isRemoved[node] ? 0 : ofNodes[node])
@@ -168,7 +177,10 @@ final class Suspects {
     private final Side before = new Side(baseline);
 
     OptionalInt deepest() {
-      double[] scores = IntStream.range(0, isLibrary.length).mapToDouble(this::score).toArray();
+      return deepest(IntStream.range(0, isLibrary.length).mapToDouble(this::score).toArray());
+    }
+
+    private OptionalInt deepest(double[] scores) {
       double best = Arrays.stream(scores).max().orElse(0);
       double[] subtrees = current.totals(now.ofNodes);
       Arrays.setAll(
@@ -208,11 +220,10 @@ final class Suspects {
       Amount rest = now.whole.minus(value);
       Amount earlierRest = before.whole.minus(earlier);
       double restRatio = earlierRest.value() == 0 ? 0 : rest.value() / earlierRest.value();
-      double restVariance =
-          ChangeTest.RUN_VARIANCE + (rest.relativeVariance() + earlierRest.relativeVariance()) / 2;
       boolean exceedsRest =
           restRatio > 0
-              && test.rise(value, earlier, restRatio, restVariance) >= ChangeTest.SIGNIFICANT;
+              && test.rise(value, earlier, restRatio, variance(rest, earlierRest))
+                  >= ChangeTest.SIGNIFICANT;
       boolean hasRestRisen =
           restRatio > 0 && test.rise(rest, earlierRest, ratios.ofWork, variance()) >= PLAUSIBLE;
       // If the rest is too small to compare with, only an increase in the function's own code
@@ -239,13 +250,53 @@ final class Suspects {
      */
     int remove(int function) {
       int caller = isLibrary[function] ? mainCaller(function) : 0;
+      int owner = caller == 0 ? function : caller;
+      int changed = changedCaller(owner);
       boolean[] isExplained =
           graph.below(node ->
-              current.function(node) == function && (caller == 0 || owners[node] == caller));
+              changed == 0
+                  ? current.function(node) == function && (caller == 0 || owners[node] == caller)
+                  : current.function(node) == changed);
       for (int node = 0; node < isExplained.length; node++) {
         isRemoved[node] |= isExplained[node];
       }
-      return caller == 0 ? function : caller;
+      return changed == 0 ? owner : changed;
+    }
+
+    /**
+     * The nearest caller below which a function's own code has risen, although it has not below the
+     * others; 0 if there is none.
+     */
+    private int changedCaller(int function) {
+      IntFunction<Amount> values = ownByCaller(current, function);
+      IntFunction<Amount> earlier = ownByCaller(baseline, function);
+      double increase =
+          values.apply(function).value() - ratio(function) * earlier.apply(function).value();
+      double[] scores = new double[isLibrary.length];
+      for (int caller = 1; caller < scores.length; caller++) {
+        Amount inside = values.apply(caller);
+        Amount earlierInside = earlier.apply(caller);
+        Amount rest = values.apply(function).minus(inside);
+        Amount earlierRest = earlier.apply(function).minus(earlierInside);
+        if (!isLibrary[caller] && rest.value() > 0 && earlierRest.value() > 0) {
+          double ratio = Math.max(ratio(function), rest.value() / earlierRest.value());
+          double score = test.rise(inside, earlierInside, ratio, variance(rest, earlierRest));
+          boolean hasMost = inside.value() - ratio * earlierInside.value() > increase / 2;
+          scores[caller] = hasMost && score >= ChangeTest.SIGNIFICANT ? score : 0;
+        }
+      }
+      return deepest(scores).orElse(0);
+    }
+
+    /** For each function, the part of another's {@link Side#own} value that is below it. */
+    private IntFunction<Amount> ownByCaller(MergedStacks side, int function) {
+      double[] values = remaining(side.values());
+      double[] squares = remaining(side.squares());
+      Arrays.setAll(values, node -> owners[node] == function ? values[node] : 0);
+      Arrays.setAll(squares, node -> owners[node] == function ? squares[node] : 0);
+      double[] totals = graph.totals(values);
+      double[] totalSquares = graph.totals(squares);
+      return caller -> new Amount(totals[caller], totalSquares[caller]);
     }
 
     /** The application's function that has most of a library function's increase; 0 if none has. */

@@ -21,22 +21,25 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Slows functions of random programs, and counts how often exactly those are named. A program has
- * 400 stacks, with recursion, shared functions and library calls. In each run, the cost of every
- * function varies by 3 %.
+ * 400 stacks, with recursion, shared functions and library calls. A slowed function also calls the
+ * shared helpers more often. In each run, the cost of every function varies by 3 %.
  */
 final class SuspectsRandomizedTest {
   private static final int FUNCTIONS = 120;
+  private static final int HELPERS = 3;
 
   private final SplittableRandom random = Seeds.random("suspects");
   private final SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1L << 40), () -> 0);
 
   /**
-   * @param owner its innermost function of the application
+   * @param owners the functions that decide its cost: the innermost one of the application, and the
+   *     caller if that is a helper
    */
-  private record Work(List<String> stack, String owner, double cost) {}
+  private record Work(List<String> stack, List<String> owners, double cost) {}
 
   private List<Work> program() {
     List<List<String>> paths =
@@ -48,14 +51,18 @@ final class SuspectsRandomizedTest {
         stack.add("App.f" + (i < FUNCTIONS ? i : random.nextInt(FUNCTIONS / 2, FUNCTIONS)));
         paths.add(List.copyOf(stack));
       }
-      String owner = stack.getLast();
+      List<String> owners = new ArrayList<>(List.of(stack.getLast()));
+      if (random.nextInt(3) == 0) {
+        owners.add("App.helper" + random.nextInt(HELPERS));
+        stack.add(owners.getLast());
+      }
       random
           .ints(random.nextInt(3), 0, 30)
           .forEach(library -> stack.add("java/util/Library.f" + library));
-      all.add(new Work(stack, owner, Math.exp(1.5 * random.nextGaussian())));
+      all.add(new Work(stack, owners, Math.exp(1.5 * random.nextGaussian())));
     }
     double total = all.stream().mapToDouble(Work::cost).sum();
-    return Lists.transform(all, work -> new Work(work.stack, work.owner, work.cost / total));
+    return Lists.transform(all, work -> new Work(work.stack, work.owners, work.cost / total));
   }
 
   private MergedStacks run(List<Work> program, double samples, Set<String> slowed, double factor) {
@@ -66,10 +73,13 @@ final class SuspectsRandomizedTest {
       for (String function : work.stack) {
         node = tree.child(node, tree.function(function, ""));
       }
-      double mean = samples * work.cost * (slowed.contains(work.owner) ? factor : 1);
+      double mean = samples * work.cost * (Collections.disjoint(slowed, work.owners) ? 1 : factor);
       tree.add(
           node,
-          poisson(mean * noise.computeIfAbsent(work.owner, _ -> 1 + 0.03 * random.nextGaussian())));
+          poisson(
+              mean
+                  * noise.computeIfAbsent(
+                      work.owners.getLast(), _ -> 1 + 0.03 * random.nextGaussian())));
     }
     MergedStacks stacks = tree.build();
     return stacks.with(stacks.values(), stacks.values(), stacks.linked());
@@ -88,15 +98,42 @@ final class SuspectsRandomizedTest {
 
   /** Functions that take 3 to 10 % of the time with their library calls. */
   private Set<String> choose(List<Work> program, int count) {
-    Map<String, Double> shares =
-        program.stream()
-            .collect(
-                Collectors.groupingBy(
-                    Work::owner, TreeMap::new, Collectors.summingDouble(Work::cost)));
+    Map<String, Double> shares = new TreeMap<>();
+    program.forEach(
+        work -> work.owners.forEach(name -> shares.merge(name, work.cost, Double::sum)));
     List<String> names =
         new ArrayList<>(Maps.filterValues(shares, share -> share > 0.03 && share < 0.1).keySet());
     Collections.shuffle(names, random);
     return Set.copyOf(names.subList(0, Math.min(count, names.size())));
+  }
+
+  private Set<String> named(MergedStacks current, MergedStacks baseline, double traffic) {
+    StackPair pair = StackPair.of(current, baseline, budget);
+    return new Suspects(
+            pair.graph(),
+            pair.current(),
+            pair.baseline(),
+            new Suspects.Ratios(traffic, 1, 0),
+            new boolean[pair.current().size()])
+        .find(budget).stream().map(pair.current().names()::get).collect(Collectors.toSet());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 30_000, 5_000_000})
+  void callerThatUsesAHelperMoreOften_isNamedWithAnyAmountOfData(int samples) {
+    List<Work> program = new ArrayList<>();
+    for (String caller : List.of("App.valueAtRisk", "App.stressLoss")) {
+      List<String> owners = List.of(caller, "App.value");
+      program.add(new Work(List.of("App.margin", caller, "App.value"), owners, 0.2));
+      program.add(
+          new Work(List.of("App.margin", caller, "App.value", "java/lang/Math.exp"), owners, 0.3));
+    }
+    MergedStacks baseline = run(program, samples, Set.of(), 1);
+
+    for (String slowed : List.of("App.stressLoss", "App.value")) {
+      assertThat(named(run(program, samples, Set.of(slowed), 19), baseline, 1))
+          .containsExactly(slowed);
+    }
   }
 
   @ParameterizedTest
@@ -126,19 +163,11 @@ final class SuspectsRandomizedTest {
         program = program();
         slowed = choose(program, count);
       } while (slowed.size() < count);
-      StackPair pair =
-          StackPair.of(
+      Set<String> named =
+          named(
               run(program, samples * traffic * machine, slowed, factor),
               run(program, samples, Set.of(), 1),
-              budget);
-      Set<String> named =
-          new Suspects(
-                  pair.graph(),
-                  pair.current(),
-                  pair.baseline(),
-                  new Suspects.Ratios(traffic, 1, 0),
-                  new boolean[pair.current().size()])
-              .find(budget).stream().map(pair.current().names()::get).collect(Collectors.toSet());
+              traffic);
       exact += named.equals(slowed) ? 1 : 0;
       wrong += slowed.containsAll(named) ? 0 : 1;
     }
