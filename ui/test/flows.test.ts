@@ -153,7 +153,7 @@ describe.skipIf(!hasTenants)("flows", () => {
     await expectSome(results());
     await page.keyboard.press("j");
     await page.keyboard.press("Enter");
-    await page.waitForURL(/\/trace\/[0-9a-f]{32}\?span=/);
+    await page.waitForURL(/\/trace\/[0-9a-f]{32}\?.*span=/);
     const panel = page.getByLabel("Span details");
     for (const text of [
       "order.symbol",
