@@ -1,12 +1,18 @@
 package io.heliograph.base.tenant;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.process.CpuPriority;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /**
  * Runs one kind of background work for each tenant, so that no tenant stops the others. A failure
@@ -101,6 +107,32 @@ public final class TenantLoop implements AutoCloseable {
     }
     if (first != null) {
       throw first;
+    }
+  }
+
+  /**
+   * Runs the backlog of a tenant at the priority of indexing, and waits for it. Virtual threads
+   * have the highest priority, so minutes of their work would stop the indexing for all tenants.
+   */
+  public static void runBacklog(String tenant, Task task) throws InterruptedException {
+    FutureTask<String> backlog =
+        new FutureTask<>(() -> {
+          task.run(tenant);
+          return tenant;
+        });
+    CpuPriority.INDEXING
+        .threads(Thread.ofPlatform().name("backlog").daemon().factory())
+        .newThread(backlog)
+        .start();
+    try {
+      backlog.get();
+    } catch (ExecutionException e) {
+      Throwable cause = requireNonNull(e.getCause());
+      Throwables.throwIfInstanceOf(cause, InterruptedException.class);
+      Throwables.throwIfUnchecked(cause);
+      throw new IllegalStateException(e);
+    } finally {
+      backlog.cancel(true);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.base.tenant;
 
+import static io.heliograph.testkit.Niceness.niceness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class TenantLoopTest {
   private final Map<String, Optional<RuntimeException>> outcomes = new ConcurrentHashMap<>();
@@ -34,6 +37,22 @@ class TenantLoopTest {
       loop.run(List.of("a"), ended::add);
       assertThat(outcomes).containsEntry("a", Optional.empty());
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void backlog_hasThePriorityOfIndexing_andFailsItsCaller() throws Exception {
+    AtomicInteger seen = new AtomicInteger();
+    TenantLoop.runBacklog("a", _ -> seen.set(niceness()));
+    assertThat(seen).hasValue(Math.min(19, niceness() + 8));
+
+    assertThatThrownBy(() ->
+            TenantLoop.runBacklog(
+                "a",
+                _ -> {
+                  throw failure;
+                }))
+        .isSameAs(failure);
   }
 
   @Test

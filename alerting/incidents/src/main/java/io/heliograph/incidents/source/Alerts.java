@@ -139,29 +139,42 @@ public final class Alerts implements AutoCloseable {
     loop.run(tenants.keySet(), this::reconcile);
   }
 
-  /** Each kind of work does a batch in turn, and continues if another kind fails. */
   private void reconcile(String name) throws InterruptedException {
     Tenant tenant = tenant(name);
     tenant.alerts.expire(clock.instant());
-    AtomicBoolean hasMore = new AtomicBoolean();
-    do {
-      if (!isLeader.getAsBoolean()) {
-        tenant.alerts.follow();
-        return;
-      }
-      Instant now = clock.instant();
-      TenantLoop.runAll(
+    if (runBatches(name)) {
+      TenantLoop.runBacklog(
           name,
-          List.of(
-              _ -> hasMore.compareAndSet(false, tenant.maintenance.pruneIfDue(now)),
-              _ -> hasMore.compareAndSet(false, storeSome(name, now)),
-              _ -> hasMore.compareAndSet(false, tenant.maintenance.reviewIfDue(now)),
-              _ -> tenant.deliveries.store(UnixNanos.of(now))));
-    } while (hasMore.getAndSet(false) && closing.getCount() > 0);
+          _ -> {
+            while (closing.getCount() > 0 && runBatches(name)) {}
+          });
+    }
     if (tenant.alerts.omitsAlerts()) {
       throw new IncompleteCheckException(
           "a rule has more firing alerts than fit into the incidents; aggregate it by fewer labels");
     }
+  }
+
+  /**
+   * Each kind of work does a batch in turn, and continues if another kind fails. Returns whether
+   * more may be due.
+   */
+  private boolean runBatches(String name) throws InterruptedException {
+    Tenant tenant = tenant(name);
+    if (!isLeader.getAsBoolean()) {
+      tenant.alerts.follow();
+      return false;
+    }
+    Instant now = clock.instant();
+    AtomicBoolean hasMore = new AtomicBoolean();
+    TenantLoop.runAll(
+        name,
+        List.of(
+            _ -> hasMore.compareAndSet(false, tenant.maintenance.pruneIfDue(now)),
+            _ -> hasMore.compareAndSet(false, storeSome(name, now)),
+            _ -> hasMore.compareAndSet(false, tenant.maintenance.reviewIfDue(now)),
+            _ -> tenant.deliveries.store(UnixNanos.of(now))));
+    return hasMore.get();
   }
 
   /** Returns whether more may be due. */

@@ -1,14 +1,11 @@
 package io.heliograph.query.call;
 
+import static io.heliograph.testkit.Niceness.niceness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.process.LowPriorityThreads;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,16 +30,6 @@ class QueryThreadsTest {
   @AfterEach
   void close() {
     threads.close();
-  }
-
-  /** The calling thread's nice value, as the operating system reports it. */
-  private static int niceness() {
-    try {
-      String stat = Files.readString(Path.of("/proc/thread-self/stat"));
-      return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[16]);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static int nicer(int steps) {

@@ -1,13 +1,11 @@
 package io.heliograph.storage.budget;
 
+import static io.heliograph.testkit.Niceness.niceness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.base.process.MemoryBudget;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +15,6 @@ import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
 class LowPriorityThreadsTest {
-
-  /** The calling thread's priority, as the operating system reports it. */
-  private static int niceness() {
-    try {
-      String stat = Files.readString(Path.of("/proc/thread-self/stat"));
-      String[] fieldsFromState = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return Integer.parseInt(fieldsFromState[16]);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-  }
 
   @Test
   void thread_priority_drops_further_when_its_search_takes_long() throws InterruptedException {
