@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li><b>Joining.</b> A state or workload stays in the incident that has it. A new one joins the
  *       incident that explains it, or opens one. An anomaly opens one. An alert attaches to the
- *       incident that affects its service.
+ *       incident that still affects its service.
  *   <li><b>Merging.</b> Two incidents merge if they began together and prove to have one cause, or
  *       if one only repeats symptoms of the other.
  *   <li><b>Ending.</b> An incident ends with its last finding, and is resolved five minutes later.
@@ -171,7 +171,7 @@ public final class Grouping {
     }
     Symptom symptom = Symptom.of(alert).getFirst();
     return open.stream()
-        .filter(one -> explainsAlert(one, symptom) && !areApart(one.stored(), alert))
+        .filter(one -> explainsAlert(one, symptom, lag(alert)) && !areApart(one.stored(), alert))
         .findFirst()
         .map(Candidate::stored)
         .or(() ->
@@ -187,14 +187,22 @@ public final class Grouping {
    */
   private static boolean outlasts(Incident alert, Incident closed, long now) {
     return now - closed.getClosedUnixNano() - (closed.hasResolution() ? RESOLVE_DELAY : 0)
-        > 2 * alert.getRule().getIntervalNanos();
+        > lag(alert);
   }
 
-  /** An alert that has fired since yesterday is not due to today's fault. */
-  private static boolean explainsAlert(Candidate incident, Symptom alert) {
+  private static long lag(Incident alert) {
+    return 2 * alert.getRule().getIntervalNanos();
+  }
+
+  /**
+   * An alert that has fired since yesterday is not due to today's fault. Nor is one that begins
+   * after its service has recovered, while other services keep the incident open.
+   */
+  private static boolean explainsAlert(Candidate incident, Symptom alert, long lag) {
     List<Symptom> known = incident.symptoms(alert.service());
     boolean isOnlyJob = !known.isEmpty() && known.stream().allMatch(Grouping::isOfJob);
     return incident.affects(alert.service())
+        && (known.isEmpty() || known.stream().anyMatch(one -> alert.start() - lag <= one.end()))
         && (alert.environment().isEmpty() || incident.includes(alert.environment()))
         && alert.start() >= incident.start() - TOGETHER
         && (!isOnlyJob

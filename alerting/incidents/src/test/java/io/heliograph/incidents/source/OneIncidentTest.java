@@ -168,6 +168,19 @@ class OneIncidentTest {
   }
 
   @Test
+  void alertThatBeginsAfterItsServiceHasRecovered_isAnIncident() throws Exception {
+    detect("a", "ledger", 0, 0, "ledger");
+    pass(1);
+    detect("a", "ledger", cluster.now(), 0, "ledger");
+    var _ = fire(rule("TooManyErrors", "ledger"));
+    pass(1);
+
+    String disk = fire(rule("DiskFull", "ledger"));
+
+    assertThat(open(ALL)).containsExactlyInAnyOrder("a:1", disk + ":0");
+  }
+
+  @Test
   void oldIncidentOfAJob_takesNoAlert() throws Exception {
     states.add(failing("shop", "export", start).build());
     pass(60);
