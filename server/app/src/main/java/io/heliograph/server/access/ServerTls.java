@@ -13,6 +13,7 @@ import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -107,12 +108,16 @@ public final class ServerTls implements AutoCloseable {
         .map(file -> checked(() -> OutgoingTls.trustedPem(file)));
   }
 
-  /** The setting external-url. Its default uses https if the query port has TLS. */
+  /** The setting external-url. Its default has the scheme and the number of the query port. */
   public static String externalUrl(Settings settings) {
     String text = settings.text(ConfigKey.EXTERNAL_URL);
-    return text.equals(ConfigKey.EXTERNAL_URL.defaultValue())
-        ? text.replaceFirst("^http", scheme(settings, Port.QUERY))
-        : text;
+    if (!text.equals(ConfigKey.EXTERNAL_URL.defaultValue())) {
+      return text;
+    }
+    int port = settings.address(ConfigKey.QUERY_ADDRESS).getPort();
+    return scheme(settings, Port.QUERY)
+        + "://localhost:"
+        + (port == 0 ? URI.create(text).getPort() : port);
   }
 
   /** The URL scheme of a port: {@code http} or {@code https}. */

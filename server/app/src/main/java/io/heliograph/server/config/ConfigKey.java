@@ -422,7 +422,7 @@ public enum ConfigKey {
       "external-url",
       Kind.TEXT,
       "http://localhost:4319",
-      "Public URL of the query port, for links and logins; the default uses https with TLS"),
+      "Public URL of the query port, for links and logins; the default has its scheme and number"),
 
   AUTH_ENABLED("auth.enabled", Kind.SWITCH, "false", "Require authentication by token or session"),
   AUTH_ADMIN_TOKEN_FILE(

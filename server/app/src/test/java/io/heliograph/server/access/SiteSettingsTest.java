@@ -31,6 +31,12 @@ class SiteSettingsTest {
     assertThat(checksHost(Map.of("auth.enabled", "true", "query.allowed-hosts", "a"))).isTrue();
   }
 
+  @Test
+  void default_external_url_has_the_query_port() {
+    assertThat(ServerTls.externalUrl(settings(Map.of("query-address", "0.0.0.0:8080"))))
+        .isEqualTo("http://localhost:8080");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "https://a.example, ''",
