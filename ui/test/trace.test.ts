@@ -279,6 +279,12 @@ describe.skipIf(!hasTenants)("a trace", () => {
     await expect.poll(rowCount).toBe(1);
     await page.getByRole("button", { name: "Show it" }).click();
     await expect.poll(rowCount).toBe(2);
+
+    const log = { service: "batch", time: now, severity: 9, body: "late record", traceId: FRESH };
+    await tenant.send({ logs: [log] });
+    await page.getByRole("button", { name: "Reload", exact: true }).click();
+    await page.getByRole("tab", { name: /Logs/ }).click();
+    await expectSome(page.getByText("late record"));
   });
 
   test("three days, one nanosecond and ten thousand events", async () => {

@@ -1,3 +1,4 @@
+import { useQueryClient } from "@tanstack/react-query";
 import { Navigate, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useEffect, useMemo, useState } from "react";
 import { ApiError } from "../api/http";
@@ -36,6 +37,10 @@ function LoadedPage({
   const { http } = useSession();
   const source = useMemo(() => serverSource(http), [http]);
   const query = useLoadedTrace(traceId);
+  const queries = useQueryClient();
+  // The log records and the details of spans are separate queries.
+  const reload = () =>
+    void queries.invalidateQueries({ predicate: ({ queryKey }) => queryKey.includes(traceId) });
   if (query.data && query.data.skeleton.traceId !== traceId) {
     return (
       <Navigate
@@ -50,7 +55,7 @@ function LoadedPage({
     return (
       <SourceContext value={source}>
         <LoadingBar on={query.isFetching} />
-        <LazyTraceView trace={query.data} search={search} reload={() => void query.refetch()} />
+        <LazyTraceView trace={query.data} search={search} reload={reload} />
       </SourceContext>
     );
   }
