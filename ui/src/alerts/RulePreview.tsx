@@ -15,6 +15,7 @@ import { baselineGround, useBaselines } from "../series/useBaselines";
 import { formatStep } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { DAY, HOUR, unixNanos, unixNanosOfMillis } from "../time/units";
+import { missingDataClause } from "./previewOutcome";
 import { hasInvalidLimit, limitOf, unitOf, type RuleDraft } from "./ruleDraft";
 import { suggestedLimit } from "./suggestedLimit";
 import { thresholdText } from "../series/thresholdText";
@@ -65,6 +66,8 @@ export function RulePreview({ draft, change }: RulePreviewProps) {
   );
 }
 
+const allValues = (set: SeriesSet) => set.names.map((_, series) => valuesOf(set.frame, series));
+
 function Measured({ draft, change }: RulePreviewProps) {
   const text = useSettled(draft.expression.trim());
   const hasThreshold = draft.unusual === undefined;
@@ -73,11 +76,8 @@ function Measured({ draft, change }: RulePreviewProps) {
   // Suggest a threshold as soon as there are values, if the rule has none.
   const needsLimit = hasThreshold && draft.limit === "" && !draft.isLimitTouched;
   const suggested = useMemo(
-    () =>
-      set && needsLimit && !isLoading
-        ? suggestedLimit(set.names.map((_, series) => valuesOf(set.frame, series)))
-        : undefined,
-    [set, needsLimit, isLoading],
+    () => (set && needsLimit && !isLoading ? suggestedLimit(allValues(set), unit) : undefined),
+    [set, needsLimit, isLoading, unit],
   );
   // A passive effect could run after the field has received the focus.
   useLayoutEffect(() => {
@@ -156,11 +156,17 @@ function Fired({
   readonly length: string;
 }) {
   const result = useRulePreview(draft);
+  const { set, isLoading } = usePreviewSeries(draft, useSettled(draft.expression.trim()));
+  const missing = useMemo(
+    () =>
+      set && !isLoading ? missingDataClause(allValues(set), set.frame.grid.stepNanos) : undefined,
+    [set, isLoading],
+  );
   if (result.error) {
     return <p className="text3">{result.error.message}</p>;
   }
   return result.preview ? (
-    <FiredStrip preview={result.preview} range={range} length={length} />
+    <FiredStrip preview={result.preview} range={range} length={length} missing={missing} />
   ) : (
     <p className="text3">Evaluating the rule on past data</p>
   );
@@ -170,10 +176,13 @@ function FiredStrip({
   preview: { series, seriesTotal, alertCount },
   range,
   length,
+  missing,
 }: {
   readonly preview: Preview;
   readonly range: ResolvedRange;
   readonly length: string;
+  /** From {@link missingDataClause}; undefined while that is unknown. */
+  readonly missing: string | undefined;
 }) {
   const whole = Number(range.end - range.start);
   const share = (time: bigint) =>
@@ -181,7 +190,7 @@ function FiredStrip({
   const firing = series.filter((one) => one.firing.length > 0);
   const text =
     alertCount === 0
-      ? `It would not have fired in the last ${length}`
+      ? `It would not have fired in the last ${length}${missing ?? ""}`
       : `It would have fired ${alertCount === 1 ? "once" : `${alertCount} times`} in the last ${length}`;
   return (
     <>
@@ -196,7 +205,7 @@ function FiredStrip({
         )}
       </div>
       <p role="status">
-        <b className={alertCount > 0 ? "errorText" : "okText"}>{text}</b>
+        <b className={alertCount > 0 ? "errorText" : missing === "" ? "okText" : "text3"}>{text}</b>
         {firing.length > 0 && seriesTotal > 1 && (
           <span className="text3">
             , {firing.length} of {seriesTotal} series:{" "}

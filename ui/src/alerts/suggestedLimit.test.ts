@@ -28,6 +28,15 @@ test("trading hours and a busier series are not spikes", () => {
   expect(suggestedLimit([...quiet, day(() => 100)])).toBe(150);
 });
 
+test("a ratio gets a threshold that it can exceed", () => {
+  expect(suggestedLimit([Float64Array.of(0, 0)], "ratio")).toBe(0.01);
+  expect(suggestedLimit([Float64Array.of(0, 0)], "%")).toBe(1);
+  expect(suggestedLimit([Float64Array.of(0.02, 0.02)], "ratio")).toBe(0.03);
+  expect(suggestedLimit([Float64Array.of(0.8, 0.8)], "ratio")).toBe(0.9);
+  expect(suggestedLimit([Float64Array.of(200, 200)], "%")).toBe(300);
+  expect(suggestedLimit([Float64Array.of(0, 0)], "s")).toBe(1);
+});
+
 test("zero, negative and missing values", () => {
   expect(suggestedLimit([Float64Array.of(0, 0)])).toBe(1);
   expect(suggestedLimit([Float64Array.of(-12, -10, NaN)])).toBe(-5);

@@ -1,14 +1,17 @@
+import { parseThreshold } from "../series/thresholdText";
+
 /** A spike is short and rare. Anything longer, such as trading hours, is normal. */
 const SPIKE_SHARE_MAX = 0.2;
 const SPIKES_MAX = 2;
 
 /**
  * An initial threshold that normal values do not reach: half of the current value or of the
- * maximum, if only a spike exceeds that, and otherwise 1.5 times the maximum.
+ * maximum, if only a spike exceeds that, and otherwise 1.5 times the maximum. A ratio cannot
+ * exceed 100%, so it gets at most half of the way there, and 1% if it is always 0.
  *
  * @param series the values of each series, with NaN where it has none
  */
-export function suggestedLimit(series: readonly Float64Array[]): number | undefined {
+export function suggestedLimit(series: readonly Float64Array[], unit = ""): number | undefined {
   const known = series.map((values) => values.filter(Number.isFinite));
   const most = maxOf(known.map(maxOf));
   if (most === -Infinity) {
@@ -18,7 +21,12 @@ export function suggestedLimit(series: readonly Float64Array[]): number | undefi
   const belowSpike = [current, most]
     .map((spike) => rounded(spike / 2))
     .find((limit) => limit > 0 && isExceededOnlyBySpikes(known, limit));
-  return belowSpike ?? (rounded(most + Math.abs(most) / 2) || 1);
+  const whole = unit === "" ? undefined : parseThreshold("100%", unit);
+  const above = rounded(most + Math.abs(most) / 2);
+  if (belowSpike !== undefined || whole === undefined || most > whole) {
+    return belowSpike ?? (above || 1);
+  }
+  return Math.min(above, rounded((most + whole) / 2), 0.99 * whole) || whole / 100;
 }
 
 function isExceededOnlyBySpikes(series: readonly Float64Array[], limit: number): boolean {
