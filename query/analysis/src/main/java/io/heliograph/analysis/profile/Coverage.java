@@ -11,6 +11,7 @@ import io.heliograph.profilestore.query.ProfiledProcess;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
@@ -198,13 +199,13 @@ record Coverage(String service, List<Profiled> processes, boolean isByName) {
       @Nullable Times[] ofResources = new Times[page.services().count()];
       LongColumn resources = page.resources();
       LongColumn starts = page.starts();
+      OriginEncoder origins = page.origins();
       for (int row = among.next(0); row >= 0; row = among.next(row + 1)) {
         int resource = (int) resources.at(row);
         Times times = ofResources[resource];
         if (times == null) {
           times =
-              byResource.computeIfAbsent(
-                  Bytes.copyOf(page.origins().resource(resource)), this::timesOf);
+              byResource.computeIfAbsent(Bytes.copyOf(origins.resource(resource)), this::timesOf);
           ofResources[resource] = times;
         }
         if (times.selected.contains(starts.at(row))) {
@@ -223,6 +224,7 @@ record Coverage(String service, List<Profiled> processes, boolean isByName) {
     }
 
     private Times timesOf(Bytes resource) {
+      budget.checkTime();
       budget.reserve(INTERVAL_BYTES + 2L * resource.length());
       Map<String, String> attributes = attributes(resource.unsafeArray());
       Set<String> names =
