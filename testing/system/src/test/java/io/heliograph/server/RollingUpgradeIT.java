@@ -64,13 +64,16 @@ class RollingUpgradeIT {
 
   /**
    * RPCs whose results were corrected after that release. They must still be complete. Explain now
-   * counts the spans of a trace as one observation, and the others use sampling weights.
+   * counts the spans of a trace as one observation, a latency SLO is exact at any threshold, and
+   * the others use sampling weights.
    */
   private static final Set<String> CORRECTED =
       Set.of(
           "CorrelationService/Explain",
           "CorrelationService/FindRootCause",
-          "LatencyService/GetTimeBreakdown");
+          "LatencyService/GetTimeBreakdown",
+          "SloService/PreviewSlo",
+          "TraceService/QueryTraceMetrics");
 
   private static final String RULES =
       """
