@@ -169,7 +169,7 @@ describe.skipIf(!hasTenants)("flows", () => {
       .locator("dl div", { hasText: "order.symbol" })
       .getByLabel(/Traces with span.order.symbol/)
       .click();
-    await page.waitForURL(/\/traces\?q=span.order.symbol/);
+    await page.waitForURL(/\/traces\?.*q=span.order.symbol/);
     await expectSome(results());
   });
 
