@@ -15,9 +15,9 @@ export function missingDataClause(series: readonly Float64Array[], stepNanos: nu
     .map((values) => values.findIndex((value) => !Number.isNaN(value)))
     .reduce((least, step) => (step < 0 ? least : Math.min(least, step)), steps);
   if (first === steps) {
-    return ", because the query has no results";
+    return ", which has no results";
   }
   return first > MISSING_SHARE_MAX * steps
-    ? `, but the query has results only for the last ${formatWhole((steps - first) * stepNanos)}`
+    ? `, with only ${formatWhole((steps - first) * stepNanos)} of results`
     : "";
 }
