@@ -1,4 +1,5 @@
 package io.heliograph.wire;
+import java.util.Optional;
 
 import java.util.Arrays;
 
@@ -73,6 +74,14 @@ public final class AttributesView {
       }
     }
     return -1;
+  }
+
+  /** The value of the first KeyValue with a UTF-8 key, if that is a string. */
+  public Optional<Slice> string(byte[] key) {
+    int index = indexOf(key);
+    return index >= 0 && at(index).value().type() == AnyValueType.STRING
+        ? Optional.of(at(index).value().content())
+        : Optional.empty();
   }
 
   private boolean hasKey(byte[] array, int offset, int length, byte[] key) {

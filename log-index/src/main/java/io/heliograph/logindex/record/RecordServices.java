@@ -33,12 +33,8 @@ public final class RecordServices {
 
   /** The name by which a resource's service is sorted; empty if it has none. */
   static Bytes sortKey(ResourceView resource) {
-    AttributesView attributes = resource.attributes();
-    int index = attributes.indexOf(RecordPage.SERVICE_NAME.unsafeArray());
-    if (index < 0 || attributes.at(index).value().type() != AnyValueType.STRING) {
-      return Bytes.EMPTY;
-    }
-    Slice name = attributes.at(index).value().content();
+    Slice name =
+        resource.attributes().string(RecordPage.SERVICE_NAME.unsafeArray()).orElseGet(Slice::new);
     return Bytes.copyOf(name.array(), name.offset(), Math.min(name.length(), NAME_BYTES_MAX));
   }
 

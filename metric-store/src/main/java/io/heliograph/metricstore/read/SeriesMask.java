@@ -1,4 +1,5 @@
 package io.heliograph.metricstore.read;
+import io.heliograph.wire.Slice;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -239,9 +240,6 @@ public final class SeriesMask {
   }
 
   private static Optional<String> text(AttributesView attributes, String key) {
-    int at = attributes.indexOf(key.getBytes(UTF_8));
-    return at >= 0 && attributes.at(at).value().type() == AnyValueType.STRING
-        ? Optional.of(attributes.at(at).value().content().utf8())
-        : Optional.empty();
+    return attributes.string(key.getBytes(UTF_8)).map(Slice::utf8);
   }
 }

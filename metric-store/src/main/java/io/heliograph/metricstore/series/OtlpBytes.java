@@ -30,10 +30,7 @@ public record OtlpBytes(byte[] array) {
 
   /** The first of the {@link #attributes} with a key; empty if it is missing or is not a string. */
   public String attribute(String key) {
-    AttributesView all = attributes();
-    int index = all.indexOf(key.getBytes(UTF_8));
-    AnyValueView value = index < 0 ? null : all.at(index).value();
-    return value != null && value.type() == AnyValueType.STRING ? value.content().utf8() : "";
+    return attributes().string(key.getBytes(UTF_8)).map(Slice::utf8).orElse("");
   }
 
   @Override

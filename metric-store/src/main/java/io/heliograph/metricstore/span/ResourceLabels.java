@@ -64,9 +64,6 @@ final class ResourceLabels {
    * The value of a string attribute, valid until the view is used again; empty if there is none.
    */
   static Slice text(AttributesView attributes, byte[] key) {
-    int index = attributes.indexOf(key);
-    return index >= 0 && attributes.at(index).value().type() == AnyValueType.STRING
-        ? attributes.at(index).value().content()
-        : new Slice();
+    return attributes.string(key).orElseGet(Slice::new);
   }
 }

@@ -33,11 +33,7 @@ public record LoggedProfile(Profile profile, long logOffset) {
     AttributesView attributes =
         new AttributesView()
             .wrapValues(new Slice().wrap(resource.unsafeArray(), 0, resource.length()));
-    int index = attributes.indexOf(SERVICE_NAME.unsafeArray());
-    if (index < 0 || attributes.at(index).value().type() != AnyValueType.STRING) {
-      return Bytes.EMPTY;
-    }
-    Slice name = attributes.at(index).value().content();
+    Slice name = attributes.string(SERVICE_NAME.unsafeArray()).orElseGet(Slice::new);
     return Bytes.copyOf(name.array(), name.offset(), name.length());
   }
 

@@ -25,12 +25,10 @@ public final class ResourceService {
    */
   public Bytes of(byte[] resource) {
     entry.wrap(resource, resource.length);
-    AttributesView attributes = view.wrap(entry.message(), entry.schemaUrl()).attributes();
-    int index = attributes.indexOf(KEY);
-    if (index < 0 || attributes.at(index).value().type() != AnyValueType.STRING) {
-      return Bytes.copyOf(UNKNOWN);
-    }
-    Slice name = attributes.at(index).value().content();
-    return Bytes.copyOf(name.array(), name.offset(), name.length());
+    return view.wrap(entry.message(), entry.schemaUrl())
+        .attributes()
+        .string(KEY)
+        .map(name -> Bytes.copyOf(name.array(), name.offset(), name.length()))
+        .orElseGet(() -> Bytes.copyOf(UNKNOWN));
   }
 }

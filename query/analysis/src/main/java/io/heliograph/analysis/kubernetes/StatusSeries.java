@@ -139,11 +139,7 @@ record StatusSeries(
   static UnaryOperator<String> strings(byte[] encoded) {
     AttributesView attributes =
         new AttributesView().wrapValues(new Slice().wrap(encoded, 0, encoded.length));
-    return key -> {
-      int at = attributes.indexOf(key.getBytes(UTF_8));
-      return at >= 0 && attributes.at(at).value().type() == AnyValueType.STRING
-          ? attributes.at(at).value().content().utf8(NAME_BYTES_MAX)
-          : "";
-    };
+    return key ->
+        attributes.string(key.getBytes(UTF_8)).map(text -> text.utf8(NAME_BYTES_MAX)).orElse("");
   }
 }
