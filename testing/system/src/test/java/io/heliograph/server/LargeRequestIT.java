@@ -100,12 +100,16 @@ class LargeRequestIT {
     }
   }
 
-  /** The same spans in other bytes, so that no part of the request counts as a retry. */
+  /** The same spans from another sender, so that none of them counts as a retry. */
   private static ExportTraceServiceRequest distinct(
       ExportTraceServiceRequest request, String sender) {
-    return request.toBuilder()
-        .setResourceSpans(0, request.getResourceSpans(0).toBuilder().setSchemaUrl(sender))
-        .build();
+    ExportTraceServiceRequest.Builder own = request.toBuilder();
+    own.getResourceSpansBuilder(0)
+        .getResourceBuilder()
+        .addAttributesBuilder()
+        .setKey("service.instance.id")
+        .setValue(OtlpValues.text(sender));
+    return own.build();
   }
 
   /** False if the sender is to come again, as exporters do. */
