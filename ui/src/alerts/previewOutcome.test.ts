@@ -8,6 +8,7 @@ const week = (hours: number) =>
 test("a claim covers only the time with results", () => {
   expect(missingDataClause([week(4), week(168)], HOUR)).toBe("");
   expect(missingDataClause([week(0), week(4)], HOUR)).toBe(", with only 4 h of results");
+  expect(missingDataClause([week(4).reverse(), week(2)], HOUR)).toBe(", with only 6 h of results");
   expect(missingDataClause([week(0)], HOUR)).toBe(", which has no results");
   expect(missingDataClause([], HOUR)).toBe(", which has no results");
 });

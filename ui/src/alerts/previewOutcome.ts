@@ -11,13 +11,13 @@ const MISSING_SHARE_MAX = 0.02;
  */
 export function missingDataClause(series: readonly Float64Array[], stepNanos: number): string {
   const steps = series.at(0)?.length ?? 0;
-  const first = series
-    .map((values) => values.findIndex((value) => !Number.isNaN(value)))
-    .reduce((least, step) => (step < 0 ? least : Math.min(least, step)), steps);
-  if (first === steps) {
+  const covered = Array.from({ length: steps }, (_, step) => step).filter((step) =>
+    series.some((values) => !Number.isNaN(values[step])),
+  ).length;
+  if (covered === 0) {
     return ", which has no results";
   }
-  return first > MISSING_SHARE_MAX * steps
-    ? `, with only ${formatWhole((steps - first) * stepNanos)} of results`
+  return steps - covered > MISSING_SHARE_MAX * steps
+    ? `, with only ${formatWhole(covered * stepNanos)} of results`
     : "";
 }
