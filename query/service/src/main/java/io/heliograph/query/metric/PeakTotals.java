@@ -1,4 +1,5 @@
 package io.heliograph.query.metric;
+import java.util.ArrayList;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -95,13 +96,17 @@ final class PeakTotals {
   }
 
   private List<QueriedSeries> raise(Key key, List<QueriedSeries> totals) {
-    Peaks peaks =
-        scrapes.asMap().computeIfAbsent(key, _ -> new Peaks(new HashMap<>(), new HashMap<>()));
-    synchronized (peaks.numbers) {
-      List<QueriedSeries> raised = totals.stream().map(peaks::raise).toList();
-      // Weighs the entry again.
-      scrapes.put(key, peaks);
-      return raised;
-    }
+    List<QueriedSeries> raised = new ArrayList<>();
+    scrapes
+        .asMap()
+        .compute(
+            key,
+            (_, known) -> {
+              Peaks peaks = known != null ? known : new Peaks(new HashMap<>(), new HashMap<>());
+              totals.forEach(total -> raised.add(peaks.raise(total)));
+              // A cache weighs an entry again only if it is another object.
+              return new Peaks(peaks.numbers, peaks.histograms);
+            });
+    return raised;
   }
 }
