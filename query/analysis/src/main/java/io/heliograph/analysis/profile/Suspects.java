@@ -270,14 +270,15 @@ final class Suspects {
     private int changedCaller(int function) {
       IntFunction<Amount> values = ownByCaller(current, function);
       IntFunction<Amount> earlier = ownByCaller(baseline, function);
-      double increase =
-          values.apply(function).value() - ratio(function) * earlier.apply(function).value();
+      Amount all = values.apply(function);
+      Amount earlierAll = earlier.apply(function);
+      double increase = all.value() - ratio(function) * earlierAll.value();
       double[] scores = new double[isLibrary.length];
       for (int caller = 1; caller < scores.length; caller++) {
         Amount inside = values.apply(caller);
         Amount earlierInside = earlier.apply(caller);
-        Amount rest = values.apply(function).minus(inside);
-        Amount earlierRest = earlier.apply(function).minus(earlierInside);
+        Amount rest = all.minus(inside);
+        Amount earlierRest = earlierAll.minus(earlierInside);
         if (!isLibrary[caller] && rest.value() > 0 && earlierRest.value() > 0) {
           double ratio = Math.max(ratio(function), rest.value() / earlierRest.value());
           double score = test.rise(inside, earlierInside, ratio, variance(rest, earlierRest));
