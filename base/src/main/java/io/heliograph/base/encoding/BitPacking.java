@@ -197,6 +197,29 @@ public final class BitPacking {
   }
 
   /**
+   * Unpacks some of 64 numbers that are all {@linkplain #inWholeWords in whole words}, as {@code
+   * number * step + base}.
+   *
+   * @param selected bit {@code i} selects number {@code i}
+   */
+  public static void select(
+      byte[] bytes,
+      int start,
+      int width,
+      long selected,
+      long[] target,
+      int at,
+      long step,
+      long base) {
+    long mask = mask(width);
+    int to = at;
+    for (long rest = selected; rest != 0; rest &= rest - 1) {
+      int bit = Long.numberOfTrailingZeros(rest) * width;
+      target[to++] = ((word(bytes, start + (bit >>> 3)) >>> (bit & 7)) & mask) * step + base;
+    }
+  }
+
+  /**
    * Looks up a flag for each of up to 64 numbers, without unpacking them into an array.
    *
    * @param width at most {@link #FOUR_IN_WORD_WIDTH}

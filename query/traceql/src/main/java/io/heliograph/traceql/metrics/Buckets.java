@@ -29,20 +29,26 @@ final class Buckets {
   /** The mantissa's highest bits, which select a range that contains at most one boundary. */
   private static final int RANGE_BITS = 4;
 
-  /** By range: the number of boundaries up to its start, other than the first. */
-  private static final int[] PART_OF_RANGE = new int[1 << RANGE_BITS];
+  private static final int RANGE_SHIFT = MANTISSA_BITS - RANGE_BITS;
 
-  /** By range: the next boundary after its start. */
-  private static final long[] BOUND_OF_RANGE = new long[1 << RANGE_BITS];
+  /** The mantissa's highest bits become the bucket's number within its power of two. */
+  private static final int PART_SHIFT = RANGE_SHIFT + 1;
+
+  /**
+   * By range: a number whose addition to a mantissa gives its bucket in the highest three bits. It
+   * moves the range's boundary to the next multiple of 2^49, so the values from there on carry.
+   */
+  private static final long[] OFFSET_OF_RANGE = new long[1 << RANGE_BITS];
 
   static {
-    for (int range = 0; range < PART_OF_RANGE.length; range++) {
+    for (int range = 0; range < OFFSET_OF_RANGE.length; range++) {
       int next = 1;
-      while (next < PER_DOUBLING && BOUNDS[next] <= (long) range << (MANTISSA_BITS - RANGE_BITS)) {
+      while (next < PER_DOUBLING && BOUNDS[next] <= (long) range << RANGE_SHIFT) {
         next++;
       }
-      PART_OF_RANGE[range] = next - 1;
-      BOUND_OF_RANGE[range] = next < PER_DOUBLING ? BOUNDS[next] : MANTISSA + 1;
+      long rangeEnd = (range + 1L) << RANGE_SHIFT;
+      long bound = next < PER_DOUBLING ? Math.min(BOUNDS[next], rangeEnd) : rangeEnd;
+      OFFSET_OF_RANGE[range] = ((long) next << PART_SHIFT) - bound;
     }
   }
 
@@ -77,11 +83,10 @@ final class Buckets {
   /* Branch-free. The next smaller double is in the same bucket, with the lower bound included. */
   private static int ofPositive(double number) {
     long bits = Double.doubleToRawLongBits(number) - 1;
-    long mantissa = bits & MANTISSA;
-    int range = (int) (mantissa >>> (MANTISSA_BITS - RANGE_BITS));
-    int isPastBound = (int) ((BOUND_OF_RANGE[range] - 1 - mantissa) >>> (Long.SIZE - 1));
-    int doubling = (int) (bits >>> MANTISSA_BITS) - Double.MAX_EXPONENT;
-    return BUCKET_OF_ONE + doubling * PER_DOUBLING + PART_OF_RANGE[range] + isPastBound;
+    long offset = OFFSET_OF_RANGE[(int) (bits >>> RANGE_SHIFT) & ((1 << RANGE_BITS) - 1)];
+    return (int) ((bits + offset) >>> PART_SHIFT)
+        + BUCKET_OF_ONE
+        - Double.MAX_EXPONENT * PER_DOUBLING;
   }
 
   /**

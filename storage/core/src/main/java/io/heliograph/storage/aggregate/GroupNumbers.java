@@ -7,6 +7,7 @@ import io.heliograph.storage.table.LongNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,11 @@ public final class GroupNumbers {
    * @return maps a group that has rows to its code, also after further splits
    */
   public IntUnaryOperator split(RowCodes codes, int codeCount) {
+    OptionalInt constant = codes.constant();
+    if (constant.isPresent()) {
+      // A page often has one service, and so one value of most resource attributes.
+      return _ -> constant.getAsInt();
+    }
     codes.read(selected, buffer);
     return split(buffer, codeCount);
   }

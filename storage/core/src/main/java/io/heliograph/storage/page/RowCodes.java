@@ -1,6 +1,7 @@
 package io.heliograph.storage.page;
 
 import java.util.Arrays;
+import java.util.OptionalInt;
 
 /**
  * A non-negative code for each row, such as the number of its value in a dictionary. The codes stay
@@ -28,6 +29,11 @@ public sealed interface RowCodes {
   }
 
   int rowCount();
+
+  /** The code of all rows, if it is known to be the same without reading them. */
+  default OptionalInt constant() {
+    return OptionalInt.empty();
+  }
 
   /** Writes the codes of some rows to the start of an array. */
   void read(RowSet rows, int[] target);
@@ -86,6 +92,16 @@ public sealed interface RowCodes {
     @Override
     public int rowCount() {
       return indexes.count();
+    }
+
+    @Override
+    public OptionalInt constant() {
+      for (int code : table) {
+        if (code != table[0]) {
+          return OptionalInt.empty();
+        }
+      }
+      return table.length == 0 ? OptionalInt.empty() : OptionalInt.of(table[0]);
     }
 
     @Override

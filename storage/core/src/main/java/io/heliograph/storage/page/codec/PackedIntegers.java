@@ -14,8 +14,8 @@ final class PackedIntegers implements StoredIntegers {
   /** A table of all possible values pays off if it has at most one entry for this many values. */
   private static final int VALUES_PER_TABLE_ENTRY = 2;
 
-  /** A column gets an index after this many filters, which in practice means that it is cached. */
-  private static final int SCANS_BEFORE_INDEX = 2;
+  /** A column gets an index after the filters that cost as much, which means that it is cached. */
+  private static final int SCANS_BEFORE_INDEX = 6;
 
   /** Two numbers with fewer bits are added without overflow. */
   private static final int SAFE_BITS = 62;
@@ -122,6 +122,10 @@ final class PackedIntegers implements StoredIntegers {
     }
     int width = widths[block];
     long base = bases[block] * step + minimum;
+    if (BitPacking.inWholeWords(source, start, Long.SIZE, width) == Long.SIZE) {
+      BitPacking.select(source, start, width, selected, target, at, step, base);
+      return;
+    }
     int to = at;
     for (long rest = selected; rest != 0; rest &= rest - 1) {
       target[to++] =
