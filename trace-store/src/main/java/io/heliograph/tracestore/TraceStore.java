@@ -13,6 +13,7 @@ import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
+import io.heliograph.storage.engine.Compactions;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.deletion.DeletionScan;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
@@ -59,8 +60,10 @@ import io.heliograph.tracestore.join.SplitRequests;
 import io.heliograph.tracestore.live.LiveSpans;
 import io.heliograph.tracestore.outline.ExtentCopier;
 import io.heliograph.tracestore.outline.OutlineCache;
+import io.heliograph.tracestore.page.CompactionPlan;
 import io.heliograph.tracestore.page.ServiceTally;
 import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.page.SpanPageMerger;
 import io.heliograph.tracestore.page.SpanSampler;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.StoredTree;
@@ -124,6 +127,9 @@ import java.util.function.Supplier;
  * io.heliograph.base.file.CapacityExceededException}.
  */
 public final class TraceStore extends PagedSignalStore<LiveSpans> {
+
+  /** Larger pages make scans faster, and reading a trace slower. */
+  private static final int COMPACTED_PAGE_FACTOR = 2;
 
   private final PageStore<LiveSpans> store;
   private final ServiceRollups serviceRollups;
@@ -265,6 +271,22 @@ public final class TraceStore extends PagedSignalStore<LiveSpans> {
             decision -> new SpanThinning(decision, pageSpans),
             rollups()
                 .freezer(kinds.stream().filter(kind -> kind != TraceIdRollup.INSTANCE).toList()),
+            isCancelled));
+  }
+
+  /**
+   * Rewrites the next sealed partition by service; see {@link CompactionPlan}. The owner must call
+   * it repeatedly, on one background thread.
+   *
+   * @return false if no partition is waiting
+   */
+  public boolean compact(BooleanSupplier isCancelled) {
+    int spans = COMPACTED_PAGE_FACTOR * pageSpans;
+    return store.compact(
+        new Compactions.Worker(
+            new CompactionPlan(spans)::of,
+            sink -> new SpanPageMerger(spans, sink),
+            rollups()::isSummarized,
             isCancelled));
   }
 

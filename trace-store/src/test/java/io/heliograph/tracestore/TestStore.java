@@ -76,6 +76,7 @@ final class TestStore implements AutoCloseable {
   private FaultFileSystem fileSystem;
   private RemoteObjects remote = RemoteObjects.NONE;
   private TraceStore store;
+  private List<RollupKind<?>> kinds = List.of();
 
   /** The log has dropped the frames below this offset, which the store has checkpointed. */
   private long logStart;
@@ -86,6 +87,7 @@ final class TestStore implements AutoCloseable {
 
   /**
    * A store that writes pages by service, and changes between both orders at each {@link #reopen}.
+   * About every second {@link #pass} compacts it.
    */
   static TestStore inBothOrders(TraceStoreConfig config, FaultFileSystem fileSystem) {
     TestStore store = new TestStore(inOrder(config, true), fileSystem);
@@ -227,6 +229,17 @@ final class TestStore implements AutoCloseable {
             new IngestFrame(FrameKind.TIME, "_time", clock.unixNanos(), 0, new byte[0], 0, 0, null),
             new LogPosition(0, log.size()));
     tick();
+    if (changesOrder && log.size() % 2 == 0) {
+      rollUp(kinds, Workers.NONE);
+      compact();
+    }
+  }
+
+  /** Compacts the sealed partitions whose rollups are complete. */
+  void compact() {
+    while (store.compact(() -> false)) {
+      tick();
+    }
   }
 
   /** Makes everything applied visible. */
@@ -240,7 +253,8 @@ final class TestStore implements AutoCloseable {
     rollUp(List.of(), Workers.NONE);
   }
 
-  void rollUp(List<RollupKind<?>> kinds, Workers workers) {
+  void rollUp(List<RollupKind<?>> wanted, Workers workers) {
+    kinds = wanted;
     try {
       while (store.rollups().update(kinds, workers)) {
         tick();

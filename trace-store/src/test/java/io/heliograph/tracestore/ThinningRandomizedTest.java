@@ -164,6 +164,7 @@ class ThinningRandomizedTest {
     void disturb(ThinnedStore replica) throws IOException {
       if (random.nextBoolean()) {
         replica.rollUp();
+        replica.store.compact();
       }
       for (SealedUnit unit : replica.units()) {
         if (unit.remote().isEmpty() && random.nextInt(3) == 0) {

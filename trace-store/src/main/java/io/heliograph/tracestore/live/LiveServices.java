@@ -1,12 +1,14 @@
 package io.heliograph.tracestore.live;
 
-import com.carrotsearch.hppc.sorting.IndirectSort;
-import io.heliograph.base.encoding.Bytes;
+import static java.util.stream.Collectors.toMap;
+
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.tracestore.page.ResourceService;
+import io.heliograph.tracestore.page.ServiceGroups;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Tracks the service of each live span, and decides which services share a page. Confined to the
@@ -46,12 +48,7 @@ final class LiveServices {
   }
 
   /**
-   * Divides all rows into groups that are written to separate pages. A service that fills half a
-   * page has a group of its own. The others share groups of up to one page, in the order of their
-   * names, because services with similar names tend to have the same attributes and traces.
-   *
-   * <p>For example, with pages of 100 spans, the services a (30 spans), b (250), c (40), d (20) and
-   * e (20) give the groups [a, c, d], [b] and [e].
+   * Divides all rows into their {@link ServiceGroups}, which are written to separate pages.
    *
    * @param rows all rows; each group keeps their order
    */
@@ -60,24 +57,15 @@ final class LiveServices {
     for (int row = 0; row < rowCount; row++) {
       sizes[serviceOfRow[row]]++;
     }
-    Bytes[] sortKeys = new Bytes[count()];
-    Arrays.setAll(sortKeys, names::entry);
+    ServiceGroups services =
+        ServiceGroups.of(
+            IntStream.range(0, count()).boxed().collect(toMap(names::entry, each -> sizes[each])),
+            pageSpans);
     int[] groupOfService = new int[count()];
-    int[] groupSizes = new int[count()];
-    int groupCount = 0;
-    int shared = -1;
-    for (int service :
-        IndirectSort.mergesort(0, count(), (a, b) -> sortKeys[a].compareTo(sortKeys[b]))) {
-      boolean isAlone = 2L * sizes[service] >= pageSpans;
-      if (!isAlone && (shared < 0 || groupSizes[shared] + sizes[service] > pageSpans)) {
-        shared = groupCount++;
-      }
-      groupOfService[service] = isAlone ? groupCount++ : shared;
-      groupSizes[groupOfService[service]] += sizes[service];
-    }
-    int[][] groups = new int[groupCount][];
-    Arrays.setAll(groups, group -> new int[groupSizes[group]]);
-    int[] filled = new int[groupCount];
+    Arrays.setAll(groupOfService, service -> services.groupOf(names.entry(service)));
+    int[][] groups =
+        Arrays.stream(services.spanCounts()).mapToObj(int[]::new).toArray(int[][]::new);
+    int[] filled = new int[groups.length];
     for (int row : rows) {
       int group = groupOfService[serviceOfRow[row]];
       groups[group][filled[group]++] = row;

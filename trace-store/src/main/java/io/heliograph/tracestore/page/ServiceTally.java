@@ -80,7 +80,11 @@ public final class ServiceTally {
 
   /** Returns the service name of a key. */
   public static String service(Bytes key) {
-    return Bytes.copyOf(key.unsafeArray(), 0, key.length() - 1).utf8();
+    return serviceBytes(key).utf8();
+  }
+
+  public static Bytes serviceBytes(Bytes key) {
+    return Bytes.copyOf(key.unsafeArray(), 0, key.length() - 1);
   }
 
   /** Whether a key may count spans whose resource has no service name. */

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.page;
 
-import com.google.common.collect.Sets;
+import io.heliograph.storage.budget.Charge;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -8,12 +8,14 @@ import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageMerger;
 import io.heliograph.storage.sample.Sampler.Row;
 import io.heliograph.tracestore.span.TraceId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Packs some spans of many pages into full pages, without loss. The fragments of a trace that meet
@@ -27,9 +29,16 @@ public final class SpanPageMerger implements PageMerger {
   /** The size of encoded spans at which a page is full, regardless of their number. */
   private static final long PAGE_BYTES_MAX = 8L << 20;
 
+  /** The memory of a copied span besides its bytes. */
+  private static final int SPAN_BYTES = 160;
+
   private final SpanPageBuilder builder = new SpanPageBuilder(PAGES);
   private final Map<TraceId, List<Row>> traces = new LinkedHashMap<>();
-  private final Set<byte[]> origins = Sets.newIdentityHashSet();
+
+  /** Each added page has its own arrays of the same resources and scopes. */
+  private final Map<ByteBuffer, byte[]> origins = new HashMap<>();
+
+  private final Charge memory = new Charge("pages");
   private final int pageSpans;
   private final PageSink sink;
   private int spanCount;
@@ -50,21 +59,32 @@ public final class SpanPageMerger implements PageMerger {
         || Math.max(sizeBytes, originBytes) >= PAGE_BYTES_MAX) {
       flush();
     }
-    for (Row span : SpanSampler.INSTANCE.copy(columns, kept.toArray())) {
-      traces.computeIfAbsent(SpanSampler.id(span), _ -> new ArrayList<>()).add(span);
+    Map<byte[], byte[]> ofPage = new IdentityHashMap<>();
+    for (Row span :
+        SpanSampler.copy(
+            columns, kept.toArray(), origin -> ofPage.computeIfAbsent(origin, this::intern))) {
+      traces.computeIfAbsent(SpanSampler.id(span), _ -> new ArrayList<>(1)).add(span);
       spanCount++;
       sizeBytes += span.item().length;
-      for (byte[] origin : List.of(span.resource(), span.scope())) {
-        originBytes += origins.add(origin) ? origin.length : 0;
-      }
     }
+    memory.set(sizeBytes + originBytes + (long) SPAN_BYTES * spanCount);
+  }
+
+  private byte[] intern(byte[] origin) {
+    byte[] known = origins.putIfAbsent(ByteBuffer.wrap(origin), origin);
+    originBytes += known == null ? origin.length : 0;
+    return known == null ? origin : known;
   }
 
   @Override
   public void flush() {
     if (spanCount > 0) {
       traces.values().forEach(spans -> spans.sort(Comparator.comparingLong(Row::timeUnixNanos)));
-      List<Row> rest = traces.values().stream().flatMap(List::stream).toList();
+      List<Row> rest =
+          traces.values().stream()
+              .sorted(Comparator.comparingLong(spans -> spans.getFirst().timeUnixNanos()))
+              .flatMap(List::stream)
+              .toList();
       while (!rest.isEmpty()) {
         rest = rest.subList(SpanSampler.build(rest, builder, builder::isFull), rest.size());
         builder.writeTo(sink);
@@ -80,5 +100,6 @@ public final class SpanPageMerger implements PageMerger {
   @Override
   public void close() {
     builder.close();
+    memory.close();
   }
 }

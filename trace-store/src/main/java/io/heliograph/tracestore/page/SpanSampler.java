@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Samples spans by trace, and favours failed, slow, large and unusual traces. Stateless. */
@@ -127,6 +128,13 @@ public final class SpanSampler implements Sampler {
 
   @Override
   public List<Row> copy(PageReader columns, int[] rows) {
+    return copy(columns, rows, UnaryOperator.identity());
+  }
+
+  /**
+   * @param interner may replace a resource or a scope with an equal array
+   */
+  static List<Row> copy(PageReader columns, int[] rows, UnaryOperator<byte[]> interner) {
     SpanPage page = new SpanPage(columns);
     WireWriter encoded = new WireWriter();
     SpanEncoder encoder = SpanEncoder.ofCopies(page, encoded, SpanParts.ALL);
@@ -148,8 +156,8 @@ public final class SpanSampler implements Sampler {
               page.logOffsets().at(row),
               /* receivedUnixNanos= */ 0,
               encoded.toByteArray(),
-              origins.resource((int) page.resources().at(row)),
-              origins.scope((int) page.scopes().at(row))));
+              interner.apply(origins.resource((int) page.resources().at(row))),
+              interner.apply(origins.scope((int) page.scopes().at(row)))));
     }
     return copies;
   }

@@ -9,8 +9,8 @@ import io.heliograph.tracestore.TraceStore;
 import java.time.Duration;
 
 /**
- * Rewrites the partitions that thinning decisions apply to, one at a time and at the lowest CPU
- * priority.
+ * Rewrites the partitions that thinning decisions apply to, and compacts those of spans, one at a
+ * time and at the lowest CPU priority.
  */
 public final class ThinningThread {
 
@@ -29,6 +29,7 @@ public final class ThinningThread {
           LowPriorityThreads.dropForLongWork();
           var _ = traces.thin(Analyses.spanRollups(), isClosing);
           var _ = logs.thin(Analyses.logRollups(), LogRuleFilters::compile, isClosing);
+          var _ = traces.compact(isClosing);
         });
   }
 }

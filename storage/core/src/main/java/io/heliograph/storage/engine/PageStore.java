@@ -109,6 +109,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   private final Evictions evictions = new Evictions(deletions);
   private final ThinningLedger ledger;
   private final Thinnings thinnings;
+  private final Compactions compactions;
 
   /** The log's time, derived from the frames received since the store was opened. */
   private OptionalLong logUnixNanos = OptionalLong.empty();
@@ -149,6 +150,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     this.views = new StoreViews<>(stripes, position, notes, environment);
     this.ledger = new ThinningLedger(setup.directory(), environment.inventory());
     this.thinnings = new Thinnings(ledger, views::stripesOf, deletions, environment);
+    this.compactions = new Compactions(stripes.values(), deletions, position, environment);
     this.expired = new ExpiredPartitions(environment, thinnings::status);
     this.lastMaintenanceNanos = environment.nanoTime().getAsLong();
   }
@@ -451,6 +453,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
         || lanes.handOver()
         || evictions.hasWork()
         || thinnings.hasWork()
+        || compactions.hasWork()
         || nowNanos - lastMaintenanceNanos >= MAINTENANCE_INTERVAL_NANOS) {
       lanes.await();
       lastMaintenanceNanos = nowNanos;
@@ -462,6 +465,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   private void runMaintenance(Instant now) {
     evictions.step();
     deletions.step(lastMaintenanceNanos);
+    compactions.step();
     dropExpired();
     thinnings.step(lastMaintenanceNanos, position.committed().end(0));
     watchSealing();
@@ -571,6 +575,16 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    */
   public boolean thin(Thinnings.Worker worker) {
     return thinnings.run(worker);
+  }
+
+  /**
+   * Compacts the next partition that needs it, for {@link #work} to install. It may take minutes,
+   * and must be called by one thread at a time.
+   *
+   * @return false if no partition is waiting
+   */
+  public boolean compact(Compactions.Worker worker) {
+    return compactions.run(worker);
   }
 
   /** The state from which a tenant's decisions are planned. May be called from any thread. */

@@ -26,7 +26,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +56,8 @@ public final class Rollups {
 
   /** The kinds for which the lanes summarize new pages. */
   private volatile List<KindRollups<?>> ofNewPages = List.of();
+
+  private volatile Set<Path> summarized = Set.of();
 
   /** The kinds of the last {@link #update}. */
   private Optional<List<RollupKind<?>>> lastWanted = Optional.empty();
@@ -220,10 +224,32 @@ public final class Rollups {
       for (String tenant : store.tenants()) {
         tenants.add(pages(tenant));
       }
-      return group.update(rollups, tenants, workers);
+      boolean hasMore = group.update(rollups, tenants, workers);
+      if (!hasMore && group.equals(regular)) {
+        summarized = closedPartitions(tenants);
+      }
+      return hasMore;
     } finally {
       tenants.forEach(TenantPages::close);
     }
+  }
+
+  /** A partition's calls need all earlier spans, also those of other lanes. */
+  private static Set<Path> closedPartitions(List<TenantPages> tenants) {
+    return tenants.stream()
+        .flatMap(tenant ->
+            tenant.partitions().stream()
+                .map(PartitionPages::partition)
+                .filter(each ->
+                    each.state().isClosed()
+                        && each.state().endOffset() <= tenant.committedOffset()))
+        .map(PartitionReader::directory)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether an {@link #update} has finished the rollups and the sample of a closed partition. */
+  public boolean isSummarized(Path partition) {
+    return summarized.contains(partition);
   }
 
   /**

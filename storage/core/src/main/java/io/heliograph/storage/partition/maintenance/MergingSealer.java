@@ -6,7 +6,6 @@ import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.RowCounts;
-import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PageSink;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,11 +63,9 @@ public record MergingSealer(Function<PageSink, PageMerger> mergers, Runnable pro
       PartitionReader closed, Path copy, Function<LivePartition, SealedPartition> sealer)
       throws IOException {
     try {
-      List<List<PageAddress>> groups = groups(closed);
+      List<PageGroup> groups = groups(closed);
       if (!groups.isEmpty()) {
-        Set<PageAddress> merged = groups.stream().flatMap(List::stream).collect(Collectors.toSet());
-        PartitionRewriter.write(
-            closed, copy, merged, target -> merge(closed, groups, target), sealer);
+        PartitionRewriter.merge(closed, copy, groups, mergers, progress, sealer);
       }
       return !groups.isEmpty();
     } catch (StorageException e) {
@@ -80,7 +76,7 @@ public record MergingSealer(Function<PageSink, PageMerger> mergers, Runnable pro
   }
 
   /** The groups of several pages, each in log order. */
-  private static List<List<PageAddress>> groups(PartitionReader closed) {
+  private static List<PageGroup> groups(PartitionReader closed) {
     Function<PageAddress, RowCounts> tallies = closed.pageTallies();
     Map<Set<Bytes>, List<PageAddress>> groups = new LinkedHashMap<>();
     closed.pages().stream()
@@ -91,18 +87,9 @@ public record MergingSealer(Function<PageSink, PageMerger> mergers, Runnable pro
             groups
                 .computeIfAbsent(tallies.apply(page).rowsByKey().keySet(), _ -> new ArrayList<>())
                 .add(page));
-    return groups.values().stream().filter(pages -> pages.size() > 1).toList();
-  }
-
-  private void merge(PartitionReader closed, List<List<PageAddress>> groups, LivePartition target) {
-    for (List<PageAddress> group : groups) {
-      try (PageMerger merger = mergers.apply(target.sink())) {
-        for (PageAddress page : group) {
-          progress.run();
-          merger.add(closed.open(page, DecodeMeter.NONE), RowSet.all(page.summary().rowCount()));
-        }
-        merger.flush();
-      }
-    }
+    return groups.values().stream()
+        .filter(pages -> pages.size() > 1)
+        .map(pages -> new PageGroup(pages, page -> RowSet.all(page.rowCount())))
+        .toList();
   }
 }

@@ -18,7 +18,8 @@ import java.util.OptionalLong;
  * edited. {@link SealedPartition#replaceByRewritten} installs the copy. Confined to one thread at a
  * time.
  *
- * @param belowOffset the offset of the deletion's frame; no page spans it
+ * @param belowOffset the offset of the deletion's frame. No page spans it, because compaction waits
+ *     for deletions
  */
 public record PartitionDeleter(
     PageEdit edit, long belowOffset, FrozenEditor frozen, InstantSource clock) {

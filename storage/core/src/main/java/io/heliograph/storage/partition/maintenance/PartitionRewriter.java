@@ -1,9 +1,14 @@
 package io.heliograph.storage.partition.maintenance;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.page.DecodeMeter;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.LivePartition;
+import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
@@ -15,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Rewrites partitions without their deleted rows. Unaffected pages are copied unchanged, with their
@@ -79,6 +85,48 @@ public final class PartitionRewriter {
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot rewrite partition: " + old.directory(), e);
     }
+  }
+
+  /**
+   * Writes a new partition with the same rows, in which each group has its own pages.
+   *
+   * @param progress runs before each page is read, and may throw to cancel
+   */
+  public static void merge(
+      PartitionReader old,
+      Path directory,
+      List<PageGroup> groups,
+      Function<PageSink, PageMerger> mergers,
+      Runnable progress,
+      Function<LivePartition, SealedPartition> sealer) {
+    write(
+        old,
+        directory,
+        groups.stream().flatMap(group -> group.pages().stream()).collect(Collectors.toSet()),
+        target -> {
+          try (PageMerger merger = mergers.apply(target.sink())) {
+            groups.forEach(group -> merge(old, group, merger, progress));
+          }
+        },
+        merged -> {
+          long rows = merged.state().rows();
+          checkState(
+              rows == old.state().rows(),
+              "merged rows: %s (expected: %s)",
+              rows,
+              old.state().rows());
+          return sealer.apply(merged);
+        });
+  }
+
+  private static void merge(
+      PartitionReader old, PageGroup group, PageMerger merger, Runnable progress) {
+    for (PageAddress address : group.pages()) {
+      progress.run();
+      PageReader page = old.open(address, DecodeMeter.NONE);
+      merger.add(page, group.rows().apply(page));
+    }
+    merger.flush();
   }
 
   /** Deletes a rewritten partition that is no longer needed. */

@@ -1,5 +1,6 @@
 /**
- * Background work on partitions: sealing them, and rewriting them without deleted rows.
+ * Background work on partitions: sealing them, and rewriting them without deleted rows or with
+ * merged pages.
  *
  * <p>Starting points: {@link io.heliograph.storage.partition.maintenance.PartitionSealer} and
  * {@link io.heliograph.storage.partition.maintenance.PartitionRewriter}; a store uses a {@link
