@@ -149,6 +149,23 @@ public final class TraceGroups {
     return slot;
   }
 
+  /** The number of spans in all groups. */
+  public long spanCount() {
+    return Arrays.stream(extracts).mapToLong(extract -> extract.spanIds.length).sum();
+  }
+
+  /** The IDs of all spans, and optionally their parent IDs. */
+  public SpanIdSet spanIds(boolean withParents) {
+    List<long[]> parts = new ArrayList<>();
+    for (SpanExtract extract : extracts) {
+      parts.add(extract.spanIds);
+      if (withParents) {
+        parts.add(extract.parentIds);
+      }
+    }
+    return new SpanIdSet(parts);
+  }
+
   public boolean contains(long high, long low) {
     return filter.mayContain(low) && slots[slot(high, low)] != 0;
   }

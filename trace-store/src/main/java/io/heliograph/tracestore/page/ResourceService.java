@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.storage.origin.OriginEntry;
-import io.heliograph.wire.AnyValueType;
-import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.ResourceView;
-import io.heliograph.wire.Slice;
 
 /** Finds the service name of encoded resources. Confined to one thread. */
 public final class ResourceService {

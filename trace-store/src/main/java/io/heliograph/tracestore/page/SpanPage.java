@@ -127,6 +127,16 @@ public final class SpanPage {
     return SpanId.valueAt(spanIds.data(), spanIds.start(row));
   }
 
+  /** The span IDs of all rows, concatenated. Do not modify. */
+  public byte[] packedSpanIds() {
+    return page.bytes(SpanColumns.SPAN_ID).data();
+  }
+
+  /** The number of traces. Decodes nothing. */
+  public int traceCount() {
+    return page.valueCount(SpanColumns.TRACE_SPANS);
+  }
+
   /** Copies the span IDs of the given rows into an array. */
   public void readSpanIds(RowRange rows, long[] target, int at) {
     for (int row = rows.from(); row < rows.to(); row++) {

@@ -3,6 +3,7 @@ package io.heliograph.tracestore.page;
 import io.heliograph.storage.attribute.AttributeColumnsBuilder;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.Charge;
+import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.index.RowCounts;
@@ -21,6 +22,8 @@ import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import io.heliograph.wire.trace.SpanView;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +64,7 @@ public final class SpanPageBuilder implements AutoCloseable {
   private final LinkTable links;
   private final SpanSpread spread = new SpanSpread();
   private int traceBegin;
+  private boolean hasRoot;
   private long largeOriginBytes;
 
   public SpanPageBuilder(PageOptions options) {
@@ -120,6 +124,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     links.add(row, span);
     addOrigins(resource, scope);
     parents.add(span.spanId(), span.parentSpanIdBytes());
+    hasRoot |= span.parentSpanId() == 0;
     spread.include(span.startUnixNanos(), duration, logOffset);
     page.endRow();
   }
@@ -251,8 +256,14 @@ public final class SpanPageBuilder implements AutoCloseable {
 
   /** The summary of the finished page, which must not be empty. */
   public PageSummary summary() {
-    boolean hasWeights = new SpanPage(snapshot()).statedWeights().all().length > 0;
-    return hasWeights ? spread.summary() : spread.summary(PageWeights.UNWEIGHTED);
+    List<PageRange> marks = new ArrayList<>();
+    if (new SpanPage(snapshot()).statedWeights().all().length == 0) {
+      marks.add(PageWeights.UNWEIGHTED);
+    }
+    if (!hasRoot) {
+      marks.add(SpanFields.ROOTLESS);
+    }
+    return spread.summary(marks.toArray(PageRange[]::new));
   }
 
   /** The finished page's span counts per service. */
@@ -274,6 +285,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     page.clear();
     spread.clear();
     traceBegin = 0;
+    hasRoot = false;
     largeOriginBytes = 0;
   }
 

@@ -80,8 +80,8 @@ public final class TraceRows implements ValueRows {
     }
     byte[] data = ids.get();
     for (int trace = 0; trace < count(); trace++) {
-      TraceId traceId = TraceId.at(data, trace * TraceId.BYTES);
-      if ((filter == null || filter.mayContain(traceId.low())) && wanted.contains(id(trace))) {
+      long low = SpanId.valueAt(data, trace * TraceId.BYTES + Long.BYTES);
+      if ((filter == null || filter.mayContain(low)) && wanted.contains(id(trace))) {
         visitor.accept(id(trace), rows(trace));
       }
     }

@@ -37,6 +37,7 @@ final class MatchedRows {
   private final TraceReads reads;
   private final Candidates candidates;
   private final SharedPageFilter filter;
+  private final ServicePatterns services;
   private final TimeRange range;
   private final LogEnds pinned;
 
@@ -60,6 +61,7 @@ final class MatchedRows {
     this.reads = reads;
     this.candidates = CandidateDerivation.derive(bound, SpanFields.INSTANCE);
     this.filter = SharedPageFilter.compile(bound);
+    this.services = new ServicePatterns(bound, reads.budget());
     this.range = range;
     this.pinned = pinned;
   }
@@ -72,6 +74,11 @@ final class MatchedRows {
   /** Starts a scan of the pages that may contain a match. */
   PageScan scan(ScanOrder order) {
     return reads.scan(candidates, range, order);
+  }
+
+  /** Whether a page of the {@link #scan} must be opened. Thread-safe. */
+  boolean mayMatch(ScannedPage scanned) {
+    return services.mayMatch(scanned);
   }
 
   /** An open page with its visible and matching spans. */
@@ -102,6 +109,9 @@ final class MatchedRows {
 
   /** Opens a page and evaluates the filter; empty if no span matches. Thread-safe. */
   Optional<MatchedPage> evaluate(ScannedPage scanned) {
+    if (!mayMatch(scanned)) {
+      return Optional.empty();
+    }
     SpanPage page = reads.roots().open(scanned);
     RowSet visible = visible(scanned, page);
     RowSet matched = match(scanned, page, visible);

@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -69,43 +70,53 @@ final class PagesOfTraces {
   private final List<TraceId> traceIds;
   private final TimeRange range;
 
+  /** Some pages, with the scan that listed them. */
+  private record Listed(PageScan scan, List<ScannedPage> pages) {}
+
+  private final List<Listed> listed = new ArrayList<>();
+
   /**
+   * Lists the pages of this shard.
+   *
    * @param range the range of the query
+   * @param candidates other pages may be omitted
+   * @param skippedTimes the pages that have a span in this range may be omitted
    */
-  PagesOfTraces(TraceReads reads, List<TraceId> traceIds, TimeRange range) {
+  PagesOfTraces(
+      TraceReads reads,
+      List<TraceId> traceIds,
+      TimeRange range,
+      Candidates candidates,
+      TimeRange skippedTimes) {
     this.range = range;
     this.reads = reads;
     this.traceIds = traceIds;
+    Set<PageKey> seen = new HashSet<>();
+    if (!traceIds.isEmpty()) {
+      visitOwn(
+          candidates,
+          skippedTimes,
+          (scan, pages) ->
+              listed.add(
+                  new Listed(scan, pages.stream().filter(page -> seen.add(page.key())).toList())));
+    }
   }
 
   /**
    * Visits each page that may have spans of the traces.
    *
-   * @param candidates other pages may be omitted
-   * @param skippedTimes all pages that have a span in this range are among the skipped ones
+   * @param isRead selects among the pages of this shard
    * @param isWanted true for the traces, and possibly for others
    * @param visitor receives a page and the traces to read from it; called concurrently
    */
   void visit(
-      Candidates candidates,
-      Set<PageKey> skipped,
-      TimeRange skippedTimes,
+      Predicate<ScannedPage> isRead,
       TraceRows.Test isWanted,
       BiConsumer<ScannedPage, TraceRows.Test> visitor) {
-    if (traceIds.isEmpty()) {
-      return;
+    for (Listed some : listed) {
+      PageScan scan = some.scan.again(some.pages.stream().filter(isRead).toList());
+      reads.snapshot().sweep(scan, page -> visitor.accept(page, isWanted));
     }
-    Set<PageKey> seen = new HashSet<>();
-    visitOwn(
-        candidates,
-        skippedTimes,
-        (scan, pages) -> {
-          List<ScannedPage> unseen =
-              pages.stream()
-                  .filter(page -> !skipped.contains(page.key()) && seen.add(page.key()))
-                  .toList();
-          reads.snapshot().sweep(scan.again(unseen), page -> visitor.accept(page, isWanted));
-        });
     if (!(reads.sources() instanceof NoCopySources)) {
       for (List<TraceId> batch : Lists.partition(traceIds, BATCH)) {
         // A copied page may also have the traces of other batches.

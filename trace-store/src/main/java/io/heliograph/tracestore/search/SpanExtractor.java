@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.search;
 
+import com.google.common.base.Suppliers;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.SharedPageFilter;
@@ -11,6 +12,7 @@ import io.heliograph.tracestore.extract.BoundingSpans;
 import io.heliograph.tracestore.extract.JoinedSpans;
 import io.heliograph.tracestore.extract.Projection;
 import io.heliograph.tracestore.extract.SpanExtract;
+import io.heliograph.tracestore.extract.SpanIdSet;
 import io.heliograph.tracestore.extract.TraceMarks;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanResolver;
@@ -22,9 +24,13 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Extracts and marks the spans of a page for a {@link TraceJoin}. Thread-safe. */
 final class SpanExtractor {
+
+  /** Testing the trace IDs of a page costs as much per trace as testing this many span IDs. */
+  private static final int SPANS_PER_TRACE_TEST = 4;
 
   private final TraceReads reads;
   private final JoinScan scan;
@@ -48,7 +54,7 @@ final class SpanExtractor {
     this.selectsAllNeeded = scan.filter().equals(scan.needed().filter());
   }
 
-  private static SharedPageFilter compile(Filter filter) {
+  static SharedPageFilter compile(Filter filter) {
     return SharedPageFilter.compile(SpanFilter.bind(filter));
   }
 
@@ -63,7 +69,11 @@ final class SpanExtractor {
   Candidates candidates(boolean isWhole) {
     return isWhole || scan.needed().hasBounds()
         ? Candidates.ALL
-        : CandidateDerivation.derive(SpanFilter.bind(scan.needed().filter()), SpanFields.INSTANCE);
+        : candidates(scan.needed().filter());
+  }
+
+  static Candidates candidates(Filter filter) {
+    return CandidateDerivation.derive(SpanFilter.bind(filter), SpanFields.INSTANCE);
   }
 
   /** The needed spans of a page of the current part; empty if it has none. */
@@ -116,9 +126,58 @@ final class SpanExtractor {
     return Optional.of(extract);
   }
 
+  /**
+   * The spans of a page that {@link Relatives} adds as children of the anchors; empty if it has
+   * none.
+   */
+  Optional<SpanExtract> children(ScannedPage scanned, TraceRows.Test isWanted, Children children) {
+    SpanPage page = reads.roots().open(scanned);
+    return relatives(scanned, page, among(page, page.traces().rowsWhere(isWanted), children));
+  }
+
+  /** The spans that match a filter, and whose parent has one of some IDs. */
+  record Children(SharedPageFilter filter, SpanIdSet parentIds) {}
+
+  private RowSet among(SpanPage page, RowSet spans, Children children) {
+    return matching(children.filter, page, spans)
+        .where(row -> children.parentIds.contains(page.parentSpanId(row)));
+  }
+
+  /**
+   * The spans of a page that have one of some IDs, other than the anchors and their children; empty
+   * if it has none.
+   */
+  Optional<SpanExtract> withIds(
+      ScannedPage scanned, TraceRows.Test isWanted, SpanIdSet ids, Optional<Children> children) {
+    SpanPage page = reads.roots().open(scanned);
+    Supplier<RowSet> ofTraces = Suppliers.memoize(() -> page.traces().rowsWhere(isWanted));
+    // Either test can rule out the page. The one that reads fewer bytes comes first.
+    if (page.traceCount() * SPANS_PER_TRACE_TEST < page.rowCount() && ofTraces.get().isEmpty()) {
+      return Optional.empty();
+    }
+    RowSet spans = ids.rowsOf(page);
+    if (!spans.isEmpty()) {
+      spans.and(ofTraces.get());
+      children.ifPresent(copied -> spans.andNot(among(page, spans, copied)));
+    }
+    return relatives(scanned, page, spans);
+  }
+
+  /** Extracts the visible ones of some spans, except for the anchors. */
+  private Optional<SpanExtract> relatives(ScannedPage scanned, SpanPage page, RowSet spans) {
+    if (!spans.isEmpty()) {
+      spans.and(rows.visible(scanned, page));
+      spans.andNot(matching(needed, page, spans));
+    }
+    return spans.isEmpty()
+        ? Optional.empty()
+        : Optional.of(extract(page, spans, inRange(scanned, page, spans), false));
+  }
+
   private SpanExtract extract(SpanPage page, RowSet spans, RowSet inRange, boolean isWhole) {
     boolean hasAllSpans = isWhole || scan.needed().isAll();
-    SpanExtract extract = new SpanExtract(page, spans, inRange, scan.projection(), hasAllSpans);
+    boolean hasParents = hasAllSpans || scan.needed().pairs().isPresent();
+    SpanExtract extract = new SpanExtract(page, spans, inRange, scan.projection(), hasParents);
     if (!hasAllSpans && !scan.needed().ambiguous().equals(Filter.NONE)) {
       extract.mark(matching(ambiguous, page, spans), TraceMarks.AMBIGUOUS);
       extract.mark(matching(dependent, page, spans), TraceMarks.DEPENDENT);

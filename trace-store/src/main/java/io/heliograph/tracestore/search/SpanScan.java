@@ -23,12 +23,6 @@ public record SpanScan(TimeRange range, Filter filter, Extent extent, SpanParts 
      */
     SPANS,
     /** Spans together with all other spans of their traces. */
-    TRACES,
-
-    /**
-     * As {@link #TRACES}, for a caller that counts only root spans that match the filter. A trace
-     * whose spans form one tree may be reduced to its root, and omitted if the root does not match.
-     */
-    ROOTS
+    TRACES
   }
 }

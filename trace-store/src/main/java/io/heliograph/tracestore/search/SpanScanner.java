@@ -71,7 +71,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
     this.rows = rows;
     this.required = required;
     this.local = local;
-    this.seen = new SplitTraces(scan.extent(), isOwnSpansOnly);
+    this.seen = new SplitTraces(isOwnSpansOnly);
   }
 
   /**
@@ -141,11 +141,14 @@ public final class SpanScanner implements PageInput<SpanRows> {
   public void read(ScannedPage scanned, Consumer<SpanRows> sink) {
     switch (scan.extent()) {
       case SPANS -> emitSpans(scanned, sink);
-      case TRACES, ROOTS -> rows.evaluate(scanned).ifPresent(matched -> emitTraces(matched, sink));
+      case TRACES -> rows.evaluate(scanned).ifPresent(matched -> emitTraces(matched, sink));
     }
   }
 
   private void emitSpans(ScannedPage scanned, Consumer<SpanRows> sink) {
+    if (!rows.mayMatch(scanned)) {
+      return;
+    }
     SpanPage page = reads.roots().open(scanned);
     RowSet visible = rows.visible(scanned, page);
     RowSet inRange = visible;

@@ -5,6 +5,7 @@ import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
@@ -14,8 +15,10 @@ import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.copy.NoCopySources;
 import io.heliograph.tracestore.extract.JoinedSpans;
 import io.heliograph.tracestore.extract.SpanExtract;
+import io.heliograph.tracestore.extract.SpanIdSet;
 import io.heliograph.tracestore.extract.TraceGroups;
 import io.heliograph.tracestore.extract.TraceMarks;
+import io.heliograph.tracestore.page.TraceRows;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.TraceId;
@@ -28,8 +31,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Executes a {@link JoinScan} as a hash join on columns. Confined to the searching thread; the
@@ -41,6 +46,7 @@ import java.util.function.IntPredicate;
  *   <li>The other pages that have those traces are probed: older ones, newer ones, those outside
  *       the range, and those of other shards; see {@link PagesOfTraces}. An earlier part or a lower
  *       shard in which a trace also matches has claimed it, so each trace is emitted once.
+ *   <li>A join of pairs probes the pages again for the {@link Relatives} of those spans.
  *   <li>Traces that turn out to need all their spans are fetched again with them.
  * </ol>
  *
@@ -67,6 +73,7 @@ public final class TraceJoin {
 
   private final TraceReads reads;
   private final JoinScan scan;
+  private final Optional<Relatives> relatives;
   private final Aggregation<JoinedSpans, ?> aggregation;
 
   private final SpanExtractor extractor;
@@ -95,12 +102,13 @@ public final class TraceJoin {
       CountedSpans counted,
       Aggregation<JoinedSpans, ?> aggregation) {
     this.reads = reads;
-    this.scan = scan;
+    this.relatives = Relatives.of(scan);
+    this.scan = relatives.map(plan -> plan.ofAnchors(scan)).orElse(scan);
     this.counted = counted;
     this.aggregation = aggregation;
 
     this.pages = rows.scan(ScanOrder.NEWEST_FIRST);
-    this.extractor = new SpanExtractor(reads, scan, rows, counted);
+    this.extractor = new SpanExtractor(reads, this.scan, rows, counted);
     this.partBytes =
         Math.clamp(reads.budget().limits().memoryBytes() / PARTS_PER_LIMIT, 1, PART_BYTES_MAX);
   }
@@ -267,26 +275,73 @@ public final class TraceJoin {
    */
   private boolean tryFetch(
       TraceGroups groups, List<TraceId> traceIds, boolean isWhole, Set<PageKey> skipped) {
-    Queue<SpanExtract> extracts = new ConcurrentLinkedQueue<>();
-    long bytesMax = traceIds.size() == 1 ? Long.MAX_VALUE : GROWTH_MAX * partBytes;
-    TimeRange skippedTimes = skipped.isEmpty() ? NO_TIMES : timesOfPart();
+    Candidates needed = extractor.candidates(isWhole);
+    PagesOfTraces pages =
+        new PagesOfTraces(
+            reads,
+            traceIds,
+            scan.range(),
+            relatives.isPresent() ? Candidates.ALL : needed,
+            skipped.isEmpty() ? NO_TIMES : timesOfPart());
+    Fetch fetch =
+        new Fetch(groups, pages, traceIds.size() == 1 ? Long.MAX_VALUE : GROWTH_MAX * partBytes);
     try {
-      new PagesOfTraces(reads, traceIds, scan.range())
-          .visit(
-              extractor.candidates(isWhole),
-              skipped,
-              skippedTimes,
-              groups::contains,
-              (page, isWanted) ->
-                  extractor
-                      .completing(
-                          page, reads.roots().open(page), isWanted, isWhole, isClaiming(page))
-                      .ifPresent(one -> hold(one, extracts, bytesMax)));
+      fetch.add(
+          page -> !skipped.contains(page.key()) && (relatives.isEmpty() || page.canMatch(needed)),
+          (page, isWanted) ->
+              extractor.completing(
+                  page, reads.roots().open(page), isWanted, isWhole, isClaiming(page)));
+      relatives.ifPresent(fetch::addRelatives);
+      return true;
     } catch (CapacityExceededException e) {
       return false;
     }
-    groups.add(List.copyOf(extracts));
-    return true;
+  }
+
+  /** Adds spans of the pages of some traces to their groups. */
+  private final class Fetch {
+
+    private final TraceGroups groups;
+    private final PagesOfTraces pages;
+    private final long bytesMax;
+
+    Fetch(TraceGroups groups, PagesOfTraces pages, long bytesMax) {
+      this.groups = groups;
+      this.pages = pages;
+      this.bytesMax = bytesMax;
+    }
+
+    void add(
+        Predicate<ScannedPage> isRead,
+        BiFunction<ScannedPage, TraceRows.Test, Optional<SpanExtract>> extraction) {
+      Queue<SpanExtract> extracts = new ConcurrentLinkedQueue<>();
+      pages.visit(
+          isRead,
+          groups::contains,
+          (page, isWanted) ->
+              extraction.apply(page, isWanted).ifPresent(one -> hold(one, extracts, bytesMax)));
+      groups.add(List.copyOf(extracts));
+    }
+
+    void addRelatives(Relatives plan) {
+      Optional<SpanExtractor.Children> children = plan.children().map(this::addChildren);
+      SpanIdSet ids = spanIds(children.isEmpty());
+      add(_ -> true, (page, isWanted) -> extractor.withIds(page, isWanted, ids, children));
+    }
+
+    private SpanExtractor.Children addChildren(Filter filter) {
+      var children = new SpanExtractor.Children(SpanExtractor.compile(filter), spanIds(false));
+      Candidates candidates = SpanExtractor.candidates(filter);
+      add(
+          page -> page.canMatch(candidates),
+          (page, isWanted) -> extractor.children(page, isWanted, children));
+      return children;
+    }
+
+    private SpanIdSet spanIds(boolean withParents) {
+      hold((withParents ? 2 : 1) * SpanIdSet.ID_BYTES * groups.spanCount(), bytesMax);
+      return groups.spanIds(withParents);
+    }
   }
 
   private boolean isClaiming(ScannedPage page) {
@@ -296,12 +351,15 @@ public final class TraceJoin {
   }
 
   private void hold(SpanExtract extract, Queue<SpanExtract> extracts, long bytesMax) {
-    long bytes = extract.sizeBytes();
+    hold(extract.sizeBytes(), bytesMax);
+    extracts.add(extract);
+  }
+
+  private void hold(long bytes, long bytesMax) {
     reads.reserve(bytes);
     if (reservedBytes.addAndGet(bytes) > bytesMax) {
       throw new CapacityExceededException("the spans of a join exceed its share of the memory");
     }
-    extracts.add(extract);
   }
 
   private void release() {

@@ -112,7 +112,6 @@ final class WholeTraces {
       Consumer<SpanRows> sink) {
     SpanPage page = matched.page();
     RowSet inPlace = RowSet.none(page.rowCount());
-    List<Fragment> uncertain = new ArrayList<>();
     Set<TraceId> unknown = new HashSet<>();
     IntPredicate isLocal = local.in(matched.scanned());
     boolean lacksDuplicates = local.lacksDuplicates(matched.scanned(), page);
@@ -130,12 +129,11 @@ final class WholeTraces {
       } else if (isLocal.test(trace)) {
         addDistinct(own, inPlace);
       } else {
-        uncertain.add(own);
         unknown.add(matched.traceId(trace));
       }
     });
     inPlace.and(matched.visible());
-    unknown.removeIf(seen::contains);
+    unknown.removeIf(seen.traceIds()::contains);
     Set<TraceId> matchedInLowerShards = new HashSet<>();
     Map<TraceId, List<Fragment>> split =
         find(
@@ -157,9 +155,8 @@ final class WholeTraces {
             addDistinct(only, inPlace);
           }
         });
-    split.entrySet().removeIf(trace -> !seen.add(trace.getKey(), trace.getValue()));
+    split.keySet().removeIf(traceId -> !seen.traceIds().add(traceId));
     matchedInLowerShards.forEach(split::remove);
-    uncertain.stream().mapToInt(seen::rootRow).filter(row -> row >= 0).forEach(inPlace::add);
     if (!inPlace.isEmpty()) {
       sink.accept(rows(page, inPlace, TimeRange.of(matched.scanned().summary())));
     }

@@ -9,6 +9,7 @@ import io.heliograph.storage.filter.Filter.Comparison;
 import io.heliograph.storage.filter.IndexedFields;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.index.PageRange;
 import java.util.List;
 import java.util.Set;
 
@@ -29,6 +30,9 @@ public final class SpanFields implements IndexedFields {
 
   /** The range of a page's durations in nanoseconds. */
   public static final String DURATION_RANGE = "duration";
+
+  /** Marks a page in which every span has a parent ID. */
+  public static final PageRange ROOTLESS = new PageRange("rootless", 1, 1);
 
   public static final SpanFields INSTANCE = new SpanFields();
 
@@ -130,6 +134,13 @@ public final class SpanFields implements IndexedFields {
   @Override
   public Candidates exists(String intrinsic) {
     return Candidates.ALL;
+  }
+
+  @Override
+  public Candidates absent(String intrinsic) {
+    return SpanField.of(intrinsic) == SpanField.PARENT_SPAN_ID
+        ? new Candidates.WithoutRange(ROOTLESS.name())
+        : Candidates.ALL;
   }
 
   @Override

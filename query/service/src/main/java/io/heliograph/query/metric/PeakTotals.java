@@ -1,5 +1,4 @@
 package io.heliograph.query.metric;
-import java.util.ArrayList;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -17,6 +16,7 @@ import io.heliograph.query.admin.ShardStatuses;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.PromqlMessages;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -40,7 +40,10 @@ record SeriesJoin(
                 .storedFields()
                 .map(fields ->
                     new SeriesJoin(
-                        JoinedSource.needed(spans),
+                        query
+                            .directRelation()
+                            .map(pairs -> NeededSpans.ofPairs(pairs.parents(), pairs.children()))
+                            .orElseGet(() -> JoinedSource.needed(spans)),
                         Projection.of(fields).withWeights(),
                         new Aggregation<>(() -> new Tables(partials.get())))));
   }

@@ -435,9 +435,6 @@ public final class TraceMetrics {
   }
 
   private static Extent extent(SpanSeriesQuery query) {
-    if (query.countsOnlyRoots()) {
-      return Extent.ROOTS;
-    }
     return query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS;
   }
 

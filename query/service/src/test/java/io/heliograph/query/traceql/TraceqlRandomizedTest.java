@@ -3,6 +3,7 @@ package io.heliograph.query.traceql;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import io.heliograph.api.v1.FoundSpan;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
@@ -145,6 +146,27 @@ class TraceqlRandomizedTest {
       assertThat(series(api, compare.formatted("true")).getSeriesList())
           .isNotEmpty()
           .isEqualTo(series(api, compare.formatted("childCount >= 0")).getSeriesList());
+    }
+  }
+
+  /** These queries join only one side's spans and their relatives. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 64})
+  @Tag("slow")
+  void metricsOfParentsAndChildren_matchTheReference(int traceOrderServices) {
+    List<String> sides =
+        List.of("true", "kind = server", "kind = client", "name = `a`", ".x != nil", "name != `a`");
+    try (QueryFixture fixture = open(traceOrderServices)) {
+      TraceServiceBlockingStub api = fixture.stub(TraceServiceBlockingStub.class);
+      for (int round = 0; round < 8; round++) {
+        send(fixture, new ArrayList<>(mostlyTree()));
+        send(fixture, new ArrayList<>(mostlyTree()));
+        send(fixture);
+      }
+      for (List<String> pair : Lists.cartesianProduct(sides, List.of(">", "<", "&>"), sides)) {
+        check(
+            api, "{ %s } %s { %s } | sum_over_time(duration) by (name)".formatted(pair.toArray()));
+      }
     }
   }
 

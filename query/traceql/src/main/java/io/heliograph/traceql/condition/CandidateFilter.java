@@ -6,6 +6,8 @@ import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.FieldOperator;
 import io.heliograph.traceql.syntax.FieldOperator.Sort;
 import io.heliograph.traceql.syntax.FieldValue;
+import io.heliograph.traceql.syntax.IntrinsicField;
+import io.heliograph.traceql.syntax.RootTest;
 import io.heliograph.traceql.table.StoredField;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +23,7 @@ public final class CandidateFilter {
   private CandidateFilter() {}
 
   public static Filter of(FieldExpr condition) {
-    return switch (condition) {
+    return switch (RootTest.simplify(condition)) {
       case FieldExpr.Literal(FieldValue value, var location) ->
           value.equals(new FieldValue.Bool(true)) ? Filter.ALL : Filter.NONE;
       case FieldExpr.Field field ->
@@ -62,6 +64,11 @@ public final class CandidateFilter {
     }
     Field name = stored.get();
     boolean isAttribute = field instanceof FieldExpr.Attribute;
+    if (constant instanceof FieldValue.Nil
+        && operator == FieldOperator.EQUAL
+        && stored.equals(StoredField.of(IntrinsicField.PARENT_ID))) {
+      return Filter.not(Filter.exists(name));
+    }
     if (constant instanceof FieldValue.Nil
         || operator == FieldOperator.NOT_MATCHES
         || (operator == FieldOperator.NOT_EQUAL && isAttribute)) {
@@ -120,40 +127,42 @@ public final class CandidateFilter {
 
   /** Returns the filter that is likely to be more selective. */
   public static Filter rarer(Filter first, Filter second) {
-    return frequency(second) < frequency(first) ? second : first;
+    return share(second) < share(first) ? second : first;
   }
 
-  /** Estimates how many spans match, as a rank: a greater number means more spans. */
-  private static int frequency(Filter filter) {
+  /** Guesses the share of spans that match. A conjunction is rarer than each of its parts. */
+  private static double share(Filter filter) {
     return switch (filter) {
-      case Filter.None none -> 0;
-      case Filter.Compare(Field field, Filter.Comparison comparison, var value)
+      case Filter.None _ -> 0;
+      case Filter.Compare(Field field, Filter.Comparison comparison, _)
           when comparison == Filter.Comparison.EQUAL ->
-          equalityFrequency(field);
-      case Filter.In in -> equalityFrequency(in.field()) + 1;
-      case Filter.Regex regex -> 5;
-      case Filter.Word word -> 5;
-      case Filter.Phrase phrase -> 5;
-      case Filter.WordPrefix prefix -> 5;
-      case Filter.Substring substring -> 5;
-      case Filter.Compare compare -> 6;
-      case Filter.Exists exists -> 7;
-      case Filter.Not not -> 8;
-      case Filter.All all -> 9;
+          shareOfValue(field);
+      case Filter.In in -> Math.min(1, in.values().size() * shareOfValue(in.field()));
+      case Filter.Regex _,
+          Filter.Word _,
+          Filter.Phrase _,
+          Filter.WordPrefix _,
+          Filter.Substring _ ->
+          0.1;
+      case Filter.Compare _ -> 0.2;
+      case Filter.Exists _ -> 0.5;
+      case Filter.Not not -> 1 - share(not.part());
+      case Filter.All _ -> 1;
       case Filter.And and ->
-          and.parts().stream().mapToInt(CandidateFilter::frequency).min().orElse(9);
-      case Filter.Or or -> or.parts().stream().mapToInt(CandidateFilter::frequency).max().orElse(0);
+          and.parts().stream().mapToDouble(CandidateFilter::share).reduce(1, (a, b) -> a * b);
+      case Filter.Or or ->
+          Math.min(1, or.parts().stream().mapToDouble(CandidateFilter::share).sum());
     };
   }
 
-  private static int equalityFrequency(Field field) {
+  private static double shareOfValue(Field field) {
     return switch (field) {
-      case Field.Attribute attribute -> 2;
+      case Field.Attribute _ -> 0.01;
       case Field.Intrinsic(String name) ->
           switch (name) {
-            case "trace_id", "span_id", "parent_span_id", "link_trace_id", "link_span_id" -> 1;
-            case "kind", "status" -> 4;
-            default -> 3;
+            case "trace_id", "span_id", "parent_span_id", "link_trace_id", "link_span_id" -> 1e-9;
+            case "kind" -> 0.3;
+            default -> 0.02;
           };
     };
   }

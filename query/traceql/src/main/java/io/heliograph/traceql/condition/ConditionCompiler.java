@@ -9,6 +9,7 @@ import io.heliograph.traceql.syntax.FieldOperator;
 import io.heliograph.traceql.syntax.FieldOperator.Sort;
 import io.heliograph.traceql.syntax.FieldType;
 import io.heliograph.traceql.syntax.FieldValue;
+import io.heliograph.traceql.syntax.RootTest;
 import io.heliograph.traceql.table.Column;
 import io.heliograph.traceql.table.Operand;
 import io.heliograph.traceql.table.Sources;
@@ -45,7 +46,7 @@ public final class ConditionCompiler {
 
   /** Compiles a condition to a filter on spans. */
   public Filter condition(FieldExpr condition) {
-    return switch (condition) {
+    return switch (RootTest.simplify(condition)) {
       case FieldExpr.Literal literal -> literal.value().equals(TRUE) ? Filter.ALL : Filter.NONE;
       case FieldExpr.Field field -> comparisons.filter(field, FieldOperator.EQUAL, TRUE);
       case FieldExpr.Not not -> Filter.not(condition(not.condition()));

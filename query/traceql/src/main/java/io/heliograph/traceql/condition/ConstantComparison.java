@@ -38,9 +38,7 @@ record ConstantComparison(Sources sources) {
       return intrinsic(field, intrinsic.field(), operator, constant);
     }
     if (field instanceof FieldExpr.Intrinsic intrinsic) {
-      return isRootTest(intrinsic.field(), constant)
-          ? roots(operator, constant)
-          : intrinsic(field, intrinsic.field(), operator, constant);
+      return intrinsic(field, intrinsic.field(), operator, constant);
     }
     Field name = sources.of(field);
     return operator.isNegative()
@@ -59,25 +57,6 @@ record ConstantComparison(Sources sources) {
       return sources.add(table -> table.spans().resolveForPresence(stored));
     }
     return values;
-  }
-
-  /** The nested set number of a parent is -1 for roots, and positive for all other spans. */
-  private static boolean isRootTest(IntrinsicField field, FieldValue constant) {
-    return field == IntrinsicField.NESTED_SET_PARENT && constant.toDouble() <= 0;
-  }
-
-  private Filter roots(FieldOperator operator, FieldValue constant) {
-    Field hasParent =
-        sources.add(table -> {
-          int[] parents = table.structure().parents();
-          return PredicateRows.field(parents.length, row -> parents[row] >= 0);
-        });
-    boolean holdsForRoots = Comparisons.holds(operator, new FieldValue.Int(-1), constant);
-    boolean holdsForOthers = Comparisons.holds(operator, new FieldValue.Int(1), constant);
-    if (holdsForRoots == holdsForOthers) {
-      return holdsForRoots ? Filter.ALL : Filter.NONE;
-    }
-    return holdsForRoots ? Filter.not(Filter.exists(hasParent)) : Filter.exists(hasParent);
   }
 
   private Filter intrinsic(

@@ -4,10 +4,8 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.traceql.condition.CandidateFilter;
 import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.IntervalPoint;
-import io.heliograph.traceql.syntax.IntrinsicField;
 import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.SpansetExpr;
-import io.heliograph.traceql.table.StoredField;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,7 +43,8 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent, b
             .toList();
     boolean readsOtherSpans = !others.isEmpty() || needThirdSpan(operands);
     if (readsOtherSpans && !needsTree(expression, operands)) {
-      return new IntervalSpans(selected(expression), Filter.NONE, Filter.NONE, true);
+      return new IntervalSpans(
+          SpansetCandidates.ofSpans(expression), Filter.NONE, Filter.NONE, true);
     }
     if (!others.isEmpty()
         && !WholeTraceAnalysis.need(operands)
@@ -83,18 +82,6 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent, b
     };
   }
 
-  /** Narrower than the candidates, which leave out a test for roots because it skips no page. */
-  private static Filter selected(SpansetExpr expression) {
-    boolean areRoots =
-        stages(expression)
-            .anyMatch(stage ->
-                stage instanceof SpansetExpr.Filter filter
-                    && WholeTraceAnalysis.requiresNoParentId(filter.condition()));
-    Filter hasParent = Filter.exists(StoredField.of(IntrinsicField.PARENT_ID).orElseThrow());
-    return CandidateFilter.and(
-        SpansetCandidates.ofSpans(expression), areRoots ? Filter.not(hasParent) : Filter.ALL);
-  }
-
   private static IntervalSpans ofPoints(IntervalPoint from, IntervalPoint to) {
     Filter first = CandidateFilter.of(from.condition());
     Filter second = CandidateFilter.of(to.condition());
@@ -120,7 +107,7 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent, b
         hasBounds || other.hasBounds);
   }
 
-  private static Stream<SpansetExpr> stages(SpansetExpr expression) {
+  static Stream<SpansetExpr> stages(SpansetExpr expression) {
     return expression instanceof SpansetExpr.Pipeline pipeline
         ? pipeline.stages().stream().flatMap(IntervalSpans::stages)
         : Stream.of(expression);

@@ -133,7 +133,7 @@ public final class SpansetCompiler {
     return (from, table) -> {
       RowSet first = left.choose(from.nested(), table).rows();
       RowSet second = right.choose(from.nested(), table).rows();
-      StructuralOperators relatives = new StructuralOperators(table.structure(), from.sets(table));
+      StructuralOperators relatives = new StructuralOperators(table, relation, from.sets(table));
       RowSet found = relatives.find(relation, first, second);
       return from.with(
           switch (structural.form()) {

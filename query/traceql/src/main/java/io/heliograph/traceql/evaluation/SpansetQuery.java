@@ -14,6 +14,7 @@ import io.heliograph.traceql.table.SpanColumnTable;
 import io.heliograph.traceql.table.TableView;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A compiled spanset query, which is evaluated on tables of spans. Immutable. */
 public final class SpansetQuery {
@@ -55,7 +56,7 @@ public final class SpansetQuery {
 
   /** The spans of a trace that decide the result. */
   public IntervalSpans intervalSpans() {
-    return IntervalSpans.of(expression, subsets);
+    return IntervalSpans.of(expression, Stream.concat(subsets.stream(), fields.stream()).toList());
   }
 
   /** Returns a filter that matches at least one span of every trace in the result. */

@@ -3,7 +3,7 @@ package io.heliograph.traceql.evaluation;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.table.LongNumbers;
 import io.heliograph.traceql.syntax.Relation;
-import io.heliograph.traceql.table.Structure;
+import io.heliograph.traceql.table.TableView;
 import java.util.function.IntConsumer;
 
 /**
@@ -12,13 +12,17 @@ import java.util.function.IntConsumer;
  */
 final class StructuralOperators {
 
-  private final Structure structure;
+  private final TableView table;
   private final int[] parents;
   private final Sets sets;
 
-  StructuralOperators(Structure structure, Sets sets) {
-    this.structure = structure;
-    this.parents = structure.parents();
+  StructuralOperators(TableView table, Relation relation, Sets sets) {
+    this.table = table;
+    // A join of pairs cannot see a cycle, so parents and children do not depend on where it is cut.
+    this.parents =
+        relation == Relation.CHILD || relation == Relation.PARENT
+            ? table.spans().parents()
+            : table.structure().parents();
     this.sets = sets;
   }
 
@@ -39,7 +43,7 @@ final class StructuralOperators {
 
   private boolean hasParentIn(RowSet spans, int row) {
     int parent = parents[row];
-    return parent >= 0 && spans.contains(parent) && set(parent) == set(row);
+    return parent >= 0 && parent != row && spans.contains(parent) && set(parent) == set(row);
   }
 
   private RowSet parents(RowSet left, RowSet right) {
@@ -82,7 +86,7 @@ final class StructuralOperators {
           }
           open[set(row)] += left.contains(row) ? 1 : 0;
         };
-    structure.forest().walk(enter, row -> open[set(row)] -= left.contains(row) ? 1 : 0);
+    table.structure().forest().walk(enter, row -> open[set(row)] -= left.contains(row) ? 1 : 0);
     return found;
   }
 
@@ -102,7 +106,7 @@ final class StructuralOperators {
             found.add(row);
           }
         };
-    structure.forest().walk(enter, leave);
+    table.structure().forest().walk(enter, leave);
     return found;
   }
 }

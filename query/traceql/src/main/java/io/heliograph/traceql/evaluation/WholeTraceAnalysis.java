@@ -1,13 +1,11 @@
 package io.heliograph.traceql.evaluation;
 
 import io.heliograph.traceql.syntax.FieldExpr;
-import io.heliograph.traceql.syntax.FieldOperator;
-import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.IntrinsicField;
+import io.heliograph.traceql.syntax.RootTest;
 import io.heliograph.traceql.syntax.ScalarExpr;
 import io.heliograph.traceql.syntax.SpansetExpr;
 import io.heliograph.traceql.table.StoredField;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -72,35 +70,6 @@ public final class WholeTraceAnalysis {
     };
   }
 
-  /** Whether an expression selects only root spans, and otherwise tests only their own fields. */
-  public static boolean needsOnlyRoots(SpansetExpr expression) {
-    return expression instanceof SpansetExpr.Filter filter
-        && conjuncts(filter.condition()).stream().anyMatch(WholeTraceAnalysis::isRootTest)
-        && conjuncts(filter.condition()).stream()
-            .allMatch(part -> isRootTest(part) || !needs(part));
-  }
-
-  private static List<FieldExpr> conjuncts(FieldExpr condition) {
-    List<FieldExpr> parts = new ArrayList<>();
-    FieldExpr rest = condition;
-    while (rest instanceof FieldExpr.Binary binary && binary.operator() == FieldOperator.AND) {
-      parts.add(binary.right());
-      rest = binary.left();
-    }
-    parts.add(rest);
-    return parts;
-  }
-
-  /** The nested set number of a parent is -1 for roots, and positive for all other spans. */
-  private static boolean isRootTest(FieldExpr condition) {
-    return condition instanceof FieldExpr.Binary binary
-        && binary.left() instanceof FieldExpr.Intrinsic field
-        && field.field() == IntrinsicField.NESTED_SET_PARENT
-        && (binary.operator() == FieldOperator.LESS || binary.operator() == FieldOperator.EQUAL)
-        && binary.right() instanceof FieldExpr.Literal literal
-        && literal.value().toDouble() <= 0;
-  }
-
   public static boolean need(List<FieldExpr> values) {
     return values.stream().anyMatch(WholeTraceAnalysis::needs);
   }
@@ -130,24 +99,8 @@ public final class WholeTraceAnalysis {
                 && !(field instanceof FieldExpr.Intrinsic own && OF_TRACE.contains(own.field())));
   }
 
-  /** Whether a condition holds only for spans without a parent ID. */
-  static boolean requiresNoParentId(FieldExpr condition) {
-    return conjuncts(condition).stream()
-        .anyMatch(part ->
-            part
-                    instanceof
-                    FieldExpr.Binary(
-                        var operator,
-                        FieldExpr.Intrinsic left,
-                        FieldExpr.Literal right,
-                        _)
-                && operator == FieldOperator.EQUAL
-                && left.field() == IntrinsicField.PARENT_ID
-                && right.value() instanceof FieldValue.Nil);
-  }
-
   private static boolean anyField(FieldExpr value, Predicate<FieldExpr.Field> test) {
-    return switch (value) {
+    return switch (RootTest.simplify(value)) {
       case FieldExpr.Literal literal -> false;
       case FieldExpr.Field field -> test.test(field);
       case FieldExpr.Not not -> anyField(not.condition(), test);

@@ -9,6 +9,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.traceql.condition.CandidateFilter;
 import io.heliograph.traceql.condition.ConditionCompiler;
+import io.heliograph.traceql.evaluation.DirectRelation;
 import io.heliograph.traceql.evaluation.IntervalSpans;
 import io.heliograph.traceql.evaluation.SpanSelection;
 import io.heliograph.traceql.evaluation.SpansetCandidates;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -233,15 +235,13 @@ public final class SpanSeriesQuery {
         || WholeTraceAnalysis.need(operands(overTime));
   }
 
-  /**
-   * Whether only root spans are aggregated, and no other span of their traces is read. Grafana's
-   * Traces Drilldown sends such queries.
-   */
-  public boolean countsOnlyRoots() {
-    return functions.keySet().stream()
-        .allMatch(function ->
-            WholeTraceAnalysis.needsOnlyRoots(function.spans())
-                && !WholeTraceAnalysis.need(operands(function)));
+  /** Present if all functions read only the pairs of one relation. */
+  public Optional<DirectRelation> directRelation() {
+    Set<Optional<DirectRelation>> relations =
+        functions.keySet().stream()
+            .map(function -> DirectRelation.of(function.spans(), operands(function)))
+            .collect(Collectors.toSet());
+    return relations.size() == 1 ? relations.iterator().next() : Optional.empty();
   }
 
   private static List<FieldExpr> operands(MetricExpr.OfSpans function) {

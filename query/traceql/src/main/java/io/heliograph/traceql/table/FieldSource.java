@@ -11,6 +11,7 @@ import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.IntrinsicField;
 import io.heliograph.traceql.syntax.Scope;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ public final class FieldSource {
           switch (intrinsic.field()) {
             case PARENT -> StoredField.of(IntrinsicField.ID).stream();
             case TRACE_DURATION -> StoredField.of(IntrinsicField.DURATION).stream();
+            case NESTED_SET_PARENT -> Stream.of(TraceIntrinsics.PARENT_ID);
             case TRACE_FAILED -> Stream.of(TraceIntrinsics.STATUS);
             case ROOT_NAME -> Stream.of(NAME, TraceIntrinsics.PARENT_ID);
             case ROOT_SERVICE -> Stream.of(SERVICE, TraceIntrinsics.PARENT_ID);
@@ -133,7 +135,7 @@ public final class FieldSource {
         yield within(ids, table.structure().parents());
       }
       case CHILD_COUNT -> ofRows(table.structure().childCounts());
-      case NESTED_SET_PARENT -> ofRows(table.nestedSets().parents());
+      case NESTED_SET_PARENT -> ofRows(nestedSetParents(table));
       case NESTED_SET_LEFT -> ofRows(table.nestedSets().lefts());
       case NESTED_SET_RIGHT -> ofRows(table.nestedSets().rights());
       case TRACE_DURATION ->
@@ -148,6 +150,18 @@ public final class FieldSource {
       case INTERVAL -> table.intervals().map(FieldSource::lengths).orElse(List.of());
       default -> stored(StoredField.of(field).orElseThrow(), table);
     };
+  }
+
+  /** As in Tempo: the parent's left number, 0 if it is missing, and -1 without a parent ID. */
+  private static long[] nestedSetParents(TableView table) {
+    RowSet children =
+        rows(table.spans().resolveForPresence(TraceIntrinsics.PARENT_ID), table.rowCount());
+    int[] parents = table.structure().parents();
+    long[] lefts = table.nestedSets().lefts();
+    long[] numbers = new long[parents.length];
+    Arrays.setAll(
+        numbers, row -> !children.contains(row) ? -1 : parents[row] < 0 ? 0 : lefts[parents[row]]);
+    return numbers;
   }
 
   private static List<Values> lengths(Intervals intervals) {

@@ -92,14 +92,13 @@ public final class Structure {
    *
    * @param lefts each row's left number, starting at 1
    * @param rights each row's right number
-   * @param parents the left number of each row's parent; -1 for roots
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record NestedSets(long[] lefts, long[] rights, long[] parents) {}
+  record NestedSets(long[] lefts, long[] rights) {}
 
   NestedSets nestedSets() {
     int size = parents.length;
-    NestedSets sets = new NestedSets(new long[size], new long[size], new long[size]);
+    NestedSets sets = new NestedSets(new long[size], new long[size]);
     int[] rows = rows(spans.visible());
     int from = 0;
     for (int trace = 0; trace < spans.traceCount(); trace++) {
@@ -117,11 +116,6 @@ public final class Structure {
   /** Numbers the spans of a trace. */
   private void number(Forest trace, NestedSets sets) {
     long[] last = {0};
-    trace.walk(
-        row -> {
-          sets.lefts[row] = ++last[0];
-          sets.parents[row] = parents[row] < 0 ? -1 : sets.lefts[parents[row]];
-        },
-        row -> sets.rights[row] = ++last[0]);
+    trace.walk(row -> sets.lefts[row] = ++last[0], row -> sets.rights[row] = ++last[0]);
   }
 }

@@ -42,7 +42,7 @@ class SpansetQueryTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{ nestedSetParent < 0 }",
+        "{ nestedSetParent > 1 }",
         "({ span.order = \"17\" } | count()) = 0",
         "{ span.order = \"17\" } || { !(span.order = \"17\") }",
       })

@@ -106,7 +106,9 @@ final class ReferenceFields {
       case PARENT -> trace.parent(span).map(parent -> id(parent.spanId())).stream();
       case CHILD_COUNT -> Stream.of(new FieldValue.Int(trace.children(span).size()));
       case NESTED_SET_PARENT ->
-          Stream.of(new FieldValue.Int(trace.parent(span).map(trace::left).orElse(-1L)));
+          Stream.of(
+              new FieldValue.Int(
+                  span.parentId() == 0 ? -1 : trace.parent(span).map(trace::left).orElse(0L)));
       case NESTED_SET_LEFT -> Stream.of(new FieldValue.Int(trace.left(span)));
       case NESTED_SET_RIGHT -> Stream.of(new FieldValue.Int(trace.right(span)));
       case TRACE_ID -> Stream.of(new FieldValue.Text(span.traceId()));

@@ -122,8 +122,8 @@ public final class ReferenceSpansets {
   /** Whether {@code span} is the child of {@code other}, or its parent, and so on. */
   private boolean stands(Relation relation, ReferenceSpan span, ReferenceSpan other) {
     return switch (relation) {
-      case CHILD -> trace.parent(span).equals(Optional.of(other));
-      case PARENT -> trace.parent(other).equals(Optional.of(span));
+      case CHILD -> !span.equals(other) && trace.named(span).equals(Optional.of(other));
+      case PARENT -> !span.equals(other) && trace.named(other).equals(Optional.of(span));
       case DESCENDANT -> trace.isDescendant(span, other);
       case ANCESTOR -> trace.isDescendant(other, span);
       case SIBLING ->

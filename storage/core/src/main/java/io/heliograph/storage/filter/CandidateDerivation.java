@@ -46,6 +46,7 @@ public final class CandidateDerivation {
       case Filter.None none -> Candidates.NONE;
       case Filter.And and -> Candidates.allOf(and.parts().stream().map(this::of).toList());
       case Filter.Or or -> Candidates.anyOf(or.parts().stream().map(this::of).toList());
+      case Filter.Not(Filter.Exists(Field.Intrinsic(String name))) -> fields.absent(name);
       case Filter.Not not -> Candidates.ALL;
       case Filter.Compare compare ->
           compare(compare.field(), compare.comparison(), compare.value());

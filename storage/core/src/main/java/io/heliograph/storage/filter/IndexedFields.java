@@ -17,6 +17,11 @@ public interface IndexedFields {
   /** Pages in which the intrinsic field may have a value at all. */
   Candidates exists(String intrinsic);
 
+  /** Pages in which a row may lack the intrinsic field. */
+  default Candidates absent(String intrinsic) {
+    return Candidates.ALL;
+  }
+
   /** Pages in which the intrinsic field's text may contain all of the words. */
   Candidates words(String intrinsic, List<Bytes> words);
 
