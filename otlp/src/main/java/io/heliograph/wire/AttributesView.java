@@ -1,7 +1,7 @@
 package io.heliograph.wire;
-import java.util.Optional;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A view of a list of KeyValues: attributes, or the entries of a map. Keys may be duplicated if the

@@ -12,8 +12,6 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.page.ValueGroups;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
-import io.heliograph.wire.AnyValueType;
-import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;

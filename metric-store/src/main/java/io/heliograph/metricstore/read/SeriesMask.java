@@ -1,5 +1,4 @@
 package io.heliograph.metricstore.read;
-import io.heliograph.wire.Slice;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,8 +13,8 @@ import io.heliograph.metricstore.index.TermExtractor;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.storage.attribute.ValueType;
-import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.Slice;
 import io.heliograph.wire.metric.MetricView;
 import io.heliograph.wire.metric.PrometheusMetadata;
 import io.heliograph.wire.metric.SpanMetricsScope;

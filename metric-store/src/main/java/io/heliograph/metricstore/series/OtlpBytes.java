@@ -2,8 +2,6 @@ package io.heliograph.metricstore.series;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.wire.AnyValueType;
-import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;

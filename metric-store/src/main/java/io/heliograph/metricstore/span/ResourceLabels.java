@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.tenant.ServiceId;
-import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.EnvironmentKeys;

@@ -4,7 +4,6 @@ import io.heliograph.base.encoding.Bytes;
 import io.heliograph.base.profile.Profile;
 import io.heliograph.base.profile.Sample;
 import io.heliograph.base.tenant.ServiceScope;
-import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 import java.util.function.LongConsumer;
