@@ -7,7 +7,7 @@ set -eu
 cd "$(dirname -- "$0")/../.."
 tools=target/lint
 # The Python sources.
-set -- .ci/slow_tests.py evaluation/lab testing/data testing/docs testing/kubernetes evaluation/corpus/errors/*.py
+set -- .ci/slow_tests.py bench/clickhouse bench/real-data evaluation/lab testing/data testing/docs testing/kubernetes evaluation/corpus/errors/*.py
 
 # shellcheck source=testing/runner/check.sh
 . testing/runner/check.sh

@@ -52,8 +52,8 @@ record Competitor(
   HttpQuery request(Signal signal, RaceQuery query, SecondRange range) {
     return switch (title) {
       case HELIOGRAPH -> HttpQuery.ofHeliograph(root, signal, query, range);
-      case ClickHouse.PLAIN -> HttpQuery.ofClickHouse(root, query, false);
-      case ClickHouse.TUNED -> HttpQuery.ofClickHouse(root, query, true);
+      case ClickHouse.CLICKSTACK -> HttpQuery.ofClickHouse(root, query, "clickstack");
+      case ClickHouse.TUNED -> HttpQuery.ofClickHouse(root, query, "tuned");
       default -> HttpQuery.ofPeer(root, signal, query, range);
     };
   }

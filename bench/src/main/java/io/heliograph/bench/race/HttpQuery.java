@@ -50,8 +50,8 @@ public record HttpQuery(String url, String json, boolean bypassesCache) {
             root + "/select/logsql/query?" + between(range) + "&query=" + encoded(query.logsql()));
   }
 
-  static HttpQuery ofClickHouse(String root, RaceQuery query, boolean isTuned) {
-    return get(root + "/query?tuned=" + (isTuned ? 1 : 0) + "&sql=" + encoded(query.sql()));
+  static HttpQuery ofClickHouse(String root, RaceQuery query, String database) {
+    return get(root + "/query?database=" + database + "&sql=" + encoded(query.sql()));
   }
 
   private static HttpQuery ofPrometheus(String root, RaceQuery query, SecondRange range) {

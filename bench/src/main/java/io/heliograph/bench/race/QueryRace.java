@@ -114,7 +114,7 @@ public final class QueryRace {
       }
     }
     if (clickHouse.isPresent()) {
-      servers.addAll(clickHouse.get().start(signal, directory.resolve("clickhouse"), running));
+      servers.addAll(clickHouse.get().start(directory.resolve("clickhouse"), running));
     }
     return servers;
   }

@@ -59,7 +59,7 @@ final class Workload {
   private void send(Signal signal, List<Competitor> servers)
       throws IOException, InterruptedException {
     for (Competitor server : servers) {
-      if (server.title().equals(ClickHouse.PLAIN)) {
+      if (server.title().equals(ClickHouse.CLICKSTACK)) {
         ClickHouse.load(server, otlpload, signal, directory);
         continue;
       }
