@@ -29,6 +29,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.time.Duration;
+import io.heliograph.base.time.UnixNanos;
+import io.heliograph.server.simulation.ServerOperations.Restart;
+import tools.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -118,6 +122,40 @@ class SimulationIT {
         new Disaster(),
         new PassTime("1m"),
         new ExpectMergedRollups());
+  }
+
+  /** Each restart writes a page. */
+  @Test
+  void compacted_spans_follow_deletions_a_kill_and_a_disaster() {
+    Simulation.SINGLE_SERVER.run(
+        new SetLanes(1),
+        new Send(1, Category.AUDIT, "0s"),
+        new Restart("1m"),
+        new Send(2, Category.AUDIT, "0s"),
+        new Restart("1m"),
+        new Delete(1),
+        new Send(3, Category.AUDIT, "0s"),
+        new Restart("1m"),
+        new Send(4, Category.AUDIT, "0s"),
+        new ExpectSpanPages(3),
+        new PassTime("7h"),
+        new ExpectSpanPages(1),
+        new Kill(),
+        new Delete(3),
+        new Disaster());
+  }
+
+  private record ExpectSpanPages(int count) implements Operation {
+    @Override
+    public void apply(World world) {
+      String request = "range {start_unix_nano: %d end_unix_nano: %d} query: '%s'";
+      long end = UnixNanos.of(world.now()) + 1;
+      long start = end - Duration.ofHours(8).toNanos();
+      String query = "{} | count_over_time() by (span.batch)";
+      JsonNode response =
+          world.client().call("TraceService/QueryTraceMetrics", request, start, end, query);
+      assertThat(response.at("/statistics/pagesCandidate").asInt()).isEqualTo(count);
+    }
   }
 
   @Test
