@@ -19,6 +19,9 @@ import java.util.function.Function;
  */
 final class ServiceBatches {
 
+  /** The memory of one result, such as a state with its figures. */
+  private static final int RESULT_BYTES = 1100;
+
   private ServiceBatches() {}
 
   /**
@@ -65,6 +68,7 @@ final class ServiceBatches {
       } finally {
         budget.releaseAbove(reservedBytes);
       }
+      budget.reserve((long) RESULT_BYTES * results.size());
     } while (start < names.size());
     return results;
   }

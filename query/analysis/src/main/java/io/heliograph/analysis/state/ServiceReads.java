@@ -41,6 +41,9 @@ final class ServiceReads {
           .thenComparing(one -> one.labels().entry())
           .thenComparing(Completed::hasLateErrors);
 
+  /** The memory of a series besides its steps: its share of a subject's work, and its history. */
+  private static final int SERIES_BYTES = 2300;
+
   private final Reading reading;
   private final Timeline timeline;
   private final WorkSource source;
@@ -190,6 +193,7 @@ final class ServiceReads {
   }
 
   private void add(Completed work) {
+    reading.stored.call().budget().reserve(SERIES_BYTES);
     WorkSeries series = work.labels();
     subjects
         .computeIfAbsent(

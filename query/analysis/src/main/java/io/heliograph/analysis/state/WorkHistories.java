@@ -4,7 +4,6 @@ import com.google.common.cache.CacheBuilder;
 import io.heliograph.base.process.ProcessBudget;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the {@link WorkHistory} of each tenant within one memory limit. Thread-safe.
@@ -12,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A large tenant must not evict the small ones, so only the largest histories are shortened.
  * With 100 MB, histories of 10, 60 and 200 MB keep 10, 45 and 45. Queries read the rest from the
  * rollups, so the limit changes their cost, but not their result. For the same reason, the garbage
- * collector may take a history back.
+ * collector may take a history or the current states back.
  */
 public final class WorkHistories {
 
@@ -25,7 +24,8 @@ public final class WorkHistories {
   private final Map<String, WorkHistory> tenants =
       CacheBuilder.newBuilder().softValues().<String, WorkHistory>build().asMap();
 
-  private final Map<String, CurrentStates> current = new ConcurrentHashMap<>();
+  private final Map<String, CurrentStates> current =
+      CacheBuilder.newBuilder().softValues().<String, CurrentStates>build().asMap();
 
   public WorkHistories() {
     this(ProcessBudget.OF_THIS_PROCESS.stateHistoryBytes());
