@@ -29,6 +29,8 @@ import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import com.google.common.collect.Maps;
+import io.heliograph.metricstore.SeriesUsage;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -119,18 +121,30 @@ final class StoredItems {
   /** Those that were sent; the store has others that it made of spans. */
   Map<Long, Integer> points() {
     Map<Long, Integer> found = new HashMap<>();
-    long made = tenants.stream().mapToLong(tenant -> addPoints(tenant, found)).sum();
-    MetricStoreStatistics statistics = storage.metrics().statistics();
-    assertThat(statistics.failure()).isEmpty();
-    assertThat(statistics.blockPoints() + statistics.headPoints())
+    tenants.forEach(tenant -> addPoints(tenant, found));
+    assertThat(storage.metrics().statistics().failure()).isEmpty();
+    assertThat(tenants.stream().mapToLong(this::storedPoints).sum())
         .as("stored points")
-        .isEqualTo(found.size() + made);
+        .isEqualTo(found.size());
     return found;
   }
 
-  /** Returns the number of generated points, which no client sent. */
-  private long addPoints(String tenant, Map<Long, Integer> found) {
-    AtomicLong made = new AtomicLong();
+  /** Span metrics are left out, because a read adds several of their stored points to one. */
+  private long storedPoints(String tenant) {
+    try (SearchBudget budget = budget()) {
+      SeriesUsage usage =
+          storage.metrics().usage(TenantScope.all(tenant), 0, Long.MAX_VALUE, _ -> "", budget);
+      return Maps.filterKeys(usage.metrics(), StoredItems::isSent).values().stream()
+          .mapToLong(SeriesUsage.Amount::points)
+          .sum();
+    }
+  }
+
+  private static boolean isSent(String metric) {
+    return !metric.startsWith("traces_");
+  }
+
+  private void addPoints(String tenant, Map<Long, Integer> found) {
     SeriesQuery everything =
         new SeriesQuery(Filter.ALL, 0, Long.MAX_VALUE, Integer.MAX_VALUE, false);
     try (SearchBudget budget = budget()) {
@@ -142,16 +156,13 @@ final class StoredItems {
                   everything,
                   budget,
                   (series, points) -> {
-                    if (series.metric().name().startsWith("traces_")) {
-                      made.addAndGet(points.size());
-                    } else {
+                    if (isSent(series.metric().name())) {
                       add(OtlpSeriesWriter.metricsData(series, points), found);
                     }
                     return true;
                   });
       assertThat(answer.statistics().complete()).isTrue();
     }
-    return made.get();
   }
 
   private static void add(byte[] metricsData, Map<Long, Integer> found) {
