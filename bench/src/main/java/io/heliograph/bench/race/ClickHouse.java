@@ -17,7 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * ClickHouse as a peer for logs and traces. One process serves two competitors: a table like ClickStack's, and a tuned one with a column for each queried attribute. Immutable.
+ * ClickHouse as a peer for logs and traces. One process serves two competitors: a table like
+ * ClickStack's, and a tuned one with a column for each queried attribute. Immutable.
  *
  * @param python a Python interpreter that has the chdb package
  * @param script the HTTP server around chdb
@@ -28,8 +29,7 @@ public record ClickHouse(Path python, Path script) {
   static final String TUNED = "ClickHouse tuned";
 
   /** Starts the server, and registers its process with {@code running}. */
-  List<Competitor> start(Path directory, Closer running)
-      throws IOException, InterruptedException {
+  List<Competitor> start(Path directory, Closer running) throws IOException, InterruptedException {
     int port = ReservedPorts.next();
     Path data = Files.createDirectories(directory).resolve("data");
     MeasuredProcess process =
@@ -50,7 +50,12 @@ public record ClickHouse(Path python, Path script) {
     Path rows = requests.resolve("rows.zst");
     otlpload.run(
         List.of("rows", "-in=" + requests, "-signal=" + DataSet.nameOf(signal), "-out=" + rows));
-    String url = server.root() + "/load?table=" + DataSet.nameOf(signal) + "&file=" + URLEncoder.encode(rows.toString(), UTF_8);
+    String url =
+        server.root()
+            + "/load?table="
+            + DataSet.nameOf(signal)
+            + "&file="
+            + URLEncoder.encode(rows.toString(), UTF_8);
     // No timeout: this takes minutes.
     URI.create(url).toURL().openStream().close();
   }

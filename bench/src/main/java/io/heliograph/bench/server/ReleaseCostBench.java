@@ -8,6 +8,7 @@ import io.heliograph.bench.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,7 +55,10 @@ public final class ReleaseCostBench {
       for (RequestFile file : signals) {
         String name = DataSet.nameOf(file.signal());
         System.err.println("regression: " + name);
-        List<Traffic> traffic = List.of(new Traffic(file), new Traffic(file));
+        List<Traffic> traffic =
+            List.of(
+                new Traffic(file, InstantSource.system()),
+                new Traffic(file, InstantSource.system()));
         ingest(both, traffic, phase);
         ours.beginCount();
         released.beginCount();

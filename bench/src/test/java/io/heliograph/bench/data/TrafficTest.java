@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +24,13 @@ class TrafficTest {
 
   private static final long NOW = UnixNanos.of(Instant.parse("2027-01-01T00:00:00Z"));
 
+  private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+
   @TempDir Path directory;
 
   @Test
   void request_hasNewTraces_eachTime() throws IOException {
-    Traffic traffic = new Traffic(traces());
+    Traffic traffic = new Traffic(traces(), now::get);
 
     assertThat(traceId(traffic.next().apply(0)))
         .isNotEqualTo(traceId(traffic.next().apply(0)))
@@ -37,7 +40,7 @@ class TrafficTest {
   /** No series goes back in time. */
   @Test
   void points_areLater_eachTime() throws IOException {
-    Traffic traffic = new Traffic(metrics());
+    Traffic traffic = new Traffic(metrics(), now::get);
 
     int last = traffic.file().size() - 1;
     long once = timeUnixNano(traffic.next().apply(last));
@@ -47,18 +50,20 @@ class TrafficTest {
   }
 
   @Test
-  void spans_areNeverLate() throws IOException {
-    Traffic traffic = new Traffic(traces());
+  void spans_startAtThePresent_andKeepTheirDuration() throws IOException {
+    Traffic traffic = new Traffic(traces(), now::get);
     for (int pass = 0; pass < 2; pass++) {
-      assertThat(span(traffic.next().apply(0)).getStartTimeUnixNano())
-          .isGreaterThan(NOW + DataSet.SPAN.toNanos());
+      now.set(now.get().plusSeconds(1));
+      Span span = span(traffic.next().apply(0));
+      assertThat(span.getStartTimeUnixNano()).isEqualTo(UnixNanos.of(now.get()));
+      assertThat(span.getEndTimeUnixNano()).isEqualTo(span.getStartTimeUnixNano() + 1);
     }
   }
 
   /** References to a span must stay valid in every pass. */
   @Test
   void child_keepsItsParent() throws IOException {
-    Traffic traffic = new Traffic(traces());
+    Traffic traffic = new Traffic(traces(), now::get);
     var _ = traffic.next().apply(0);
     IntFunction<byte[]> second = traffic.next();
     Span parent = span(second.apply(0));

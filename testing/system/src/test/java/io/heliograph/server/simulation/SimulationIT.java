@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
 import io.heliograph.server.simulation.AlertOperations.OpenIncident;
@@ -21,6 +22,7 @@ import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.ServerOperations.Disaster;
 import io.heliograph.server.simulation.ServerOperations.Kill;
+import io.heliograph.server.simulation.ServerOperations.Restart;
 import io.heliograph.server.simulation.ServerOperations.RestoreToEarlierTime;
 import io.heliograph.server.simulation.ServerOperations.SetLanes;
 import io.heliograph.server.storage.DirectoryRepair;
@@ -28,11 +30,8 @@ import io.heliograph.testkit.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.time.Duration;
-import io.heliograph.base.time.UnixNanos;
-import io.heliograph.server.simulation.ServerOperations.Restart;
-import tools.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Random sequences on a single server. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // Shrinking repeats a run many times.

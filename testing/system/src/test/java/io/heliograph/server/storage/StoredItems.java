@@ -2,15 +2,16 @@ package io.heliograph.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogResultEntry;
 import io.heliograph.logindex.result.LogSearchResult;
-import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
+import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.server.NumberedRequests;
 import io.heliograph.storage.budget.SearchBudget;
@@ -29,9 +30,6 @@ import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import com.google.common.collect.Maps;
-import io.heliograph.metricstore.SeriesUsage;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts the stored copies of each item of {@link NumberedRequests}. Items are read by query and
