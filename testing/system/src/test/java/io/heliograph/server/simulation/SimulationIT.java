@@ -126,7 +126,7 @@ class SimulationIT {
 
   /** Each restart writes a page. */
   @Test
-  void compacted_spans_follow_deletions_a_kill_and_a_disaster() {
+  void compacted_spans_follow_deletions_a_kill_eviction_and_a_disaster() {
     Simulation.SINGLE_SERVER.run(
         new SetLanes(1),
         new Send(1, Category.AUDIT, "0s"),
@@ -141,6 +141,7 @@ class SimulationIT {
         new PassTime("7h"),
         new ExpectSpanPages(1),
         new Kill(),
+        new PassTime("4d"),
         new Delete(3),
         new Disaster());
   }
@@ -148,12 +149,11 @@ class SimulationIT {
   private record ExpectSpanPages(int count) implements Operation {
     @Override
     public void apply(World world) {
-      String request = "range {start_unix_nano: %d end_unix_nano: %d} query: '%s'";
       long end = UnixNanos.of(world.now()) + 1;
       long start = end - Duration.ofHours(8).toNanos();
       String query = "{} | count_over_time() by (span.batch)";
       JsonNode response =
-          world.client().call("TraceService/QueryTraceMetrics", request, start, end, query);
+          world.client().call("TraceService/QueryTraceMetrics", "range {start_unix_nano: %d end_unix_nano: %d} query: '%s'", start, end, query);
       assertThat(response.at("/statistics/pagesCandidate").asInt()).isEqualTo(count);
     }
   }
