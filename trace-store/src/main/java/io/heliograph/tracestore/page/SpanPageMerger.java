@@ -59,7 +59,7 @@ public final class SpanPageMerger implements PageMerger {
         || Math.max(sizeBytes, originBytes) >= PAGE_BYTES_MAX) {
       flush();
     }
-    Map<byte[], byte[]> ofPage = new IdentityHashMap<>();
+    IdentityHashMap<byte[], byte[]> ofPage = new IdentityHashMap<>();
     for (Row span :
         SpanSampler.copy(
             columns, kept.toArray(), origin -> ofPage.computeIfAbsent(origin, this::intern))) {

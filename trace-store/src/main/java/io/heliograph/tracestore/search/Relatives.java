@@ -48,7 +48,7 @@ record Relatives(Filter anchors, Optional<Filter> children) {
     }
     Set<Filter> parts = new HashSet<>();
     and.parts().forEach(part -> parts.addAll(conjuncts(part)));
-    return parts;
+    return Set.copyOf(parts);
   }
 
   /** The scan of the first step. */

@@ -339,7 +339,7 @@ public final class TraceJoin {
     }
 
     private SpanIdSet spanIds(boolean withParents) {
-      hold((withParents ? 2 : 1) * SpanIdSet.ID_BYTES * groups.spanCount(), bytesMax);
+      hold((withParents ? 2L : 1L) * SpanIdSet.ID_BYTES * groups.spanCount(), bytesMax);
       return groups.spanIds(withParents);
     }
   }

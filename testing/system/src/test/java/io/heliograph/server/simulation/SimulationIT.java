@@ -153,7 +153,14 @@ class SimulationIT {
       long start = end - Duration.ofHours(8).toNanos();
       String query = "{} | count_over_time() by (span.batch)";
       JsonNode response =
-          world.client().call("TraceService/QueryTraceMetrics", "range {start_unix_nano: %d end_unix_nano: %d} query: '%s'", start, end, query);
+          world
+              .client()
+              .call(
+                  "TraceService/QueryTraceMetrics",
+                  "range {start_unix_nano: %d end_unix_nano: %d} query: '%s'",
+                  start,
+                  end,
+                  query);
       assertThat(response.at("/statistics/pagesCandidate").asInt()).isEqualTo(count);
     }
   }
